@@ -1,5 +1,6 @@
 //! `ringscope assign`: makes an assignment of lessons, challenges, levels and exercises.
 
+use std::hash::{BuildHasher, RandomState};
 use std::path::{Path, PathBuf};
 
 use clap::builder::RangedU64ValueParser;
@@ -10,7 +11,9 @@ use super::reading::read_text;
 use super::serve::page::{self, Bundled, files_in};
 use crate::base::{Error, Result};
 use ringscope_page::course::Course;
-use ringscope_page::homework::{Assignment, MOST_TRIES, Task, handout, package};
+use ringscope_page::homework::handout::{self, BankSize, Stock};
+use ringscope_page::homework::{Assignment, MOST_TRIES, Task, package, pool};
+use ringscope_page::practice::Line;
 
 /// Make homework, an exam on paper or a question bank, and print the assignment's file.
 #[derive(clap::Args)]
@@ -22,9 +25,9 @@ pub struct Options {
     /// Add an exercise after the files, such as "replicas level=2 points=6". Can be repeated.
     #[arg(long = "exercise", value_name = "LINE")]
     exercises: Vec<String>,
-    /// Another seed gives the exercises other numbers.
-    #[arg(long, default_value_t = 1, requires = "exercises")]
-    seed: u32,
+    /// Another seed gives the exercises other numbers. Homework has the default 1; paper and banks need a secret one.
+    #[arg(long, requires = "exercises")]
+    seed: Option<u32>,
     /// How many tries at an exercise count in homework. The default is 3.
     #[arg(long, requires = "exercises", value_parser = RangedU64ValueParser::<usize>::new().range(1..=MOST_TRIES as u64))]
     tries: Option<usize>,
@@ -49,12 +52,29 @@ pub struct Options {
     /// Also write the exercises as a question bank in Moodle XML.
     #[arg(long, value_name = "OUT.xml", group = "handout")]
     moodle: Option<PathBuf>,
-    /// Number of variants on paper, and of questions for each exercise in a bank.
-    #[arg(long, default_value_t = 1, requires = "handout")]
-    variants: usize,
+    /// Number of variants on paper, by default 1, and of questions for each exercise in a bank, by default 30.
+    #[arg(long, requires = "handout")]
+    variants: Option<usize>,
     /// The page in one file, for a program that does not contain it.
     #[arg(long, value_name = "FILE")]
     page: Option<PathBuf>,
+}
+
+impl Options {
+    fn has_paper(&self) -> bool {
+        self.paper.is_some() || self.pictures.is_some()
+    }
+
+    fn has_handouts(&self) -> bool {
+        self.has_paper() || self.moodle.is_some()
+    }
+
+    fn bank_size(&self) -> BankSize {
+        BankSize {
+            questions: self.variants.unwrap_or(BankSize::USUAL_QUESTIONS),
+            variants: if self.has_paper() { self.variants.unwrap_or(1) } else { 0 },
+        }
+    }
 }
 
 pub fn run(options: &Options) -> Result<()> {
@@ -66,11 +86,24 @@ pub fn run(options: &Options) -> Result<()> {
         let added = task(&file, bundled.as_ref()).and_then(|task| assignment.add(task));
         added.map_err(|error| error.about(file.display()))?;
     }
-    for line in &options.exercises {
-        assignment.add_exercise(line, options.seed).map_err(|error| error.about(line))?;
-    }
-    save_handouts(&assignment, options)?;
     let page = || page.as_deref().ok_or_else(|| Error::refused(page::MISSING));
+    // Drawing the pools takes long, so all that can be refused comes first.
+    assignment.check_room(options.exercises.len())?;
+    let checked = |text: &String| pool::checked_line(text).map_err(|error| error.about(text));
+    let lines: Vec<Line> = options.exercises.iter().map(checked).collect::<Result<_>>()?;
+    if options.has_handouts() {
+        check_handouts(&assignment, &lines, options)?;
+    }
+    if options.html.is_some() || options.scorm.is_some() {
+        page()?;
+    }
+    for line in &options.exercises {
+        let added = assignment.add_exercise(line, options.seed.unwrap_or(1));
+        added.map_err(|error| error.about(line))?;
+    }
+    if options.has_handouts() {
+        save_handouts(&Stock::of(&assignment)?, options)?;
+    }
     if let Some(file) = &options.html {
         save(file, package::html(&assignment, page()?)?.as_bytes())?;
     }
@@ -81,25 +114,37 @@ pub fn run(options: &Options) -> Result<()> {
     Ok(())
 }
 
-fn save_handouts(assignment: &Assignment, options: &Options) -> Result<()> {
-    let Options { paper, pictures, moodle, variants, .. } = options;
-    if [paper, pictures, moodle].iter().all(|it| it.is_none()) {
-        return Ok(());
-    }
-    if let Some(task) = assignment.tasks.iter().find(|it| it.pool.is_none()) {
+/// `assignment` has the tasks of the files, and no exercises yet.
+fn check_handouts(assignment: &Assignment, lines: &[Line], options: &Options) -> Result<()> {
+    if let Some(task) = assignment.tasks.first() {
         let why = "lessons, challenges and levels cannot go on paper or into a question bank";
         return Err(Error::refused(why).about(&task.name));
     }
-    if let Some(file) = paper {
-        save(file, handout::paper(assignment, *variants)?.as_bytes())?;
+    if options.seed.is_none() && lines.iter().any(|line| line.seed.is_none()) {
+        let random = RandomState::new().hash_one(()) as u32;
+        return Err(Error::refused(format!(
+            "an exam or a question bank needs a seed that students cannot guess, because `ringscope \
+             exercise` prints the solutions for any seed. Add --seed {random}, and keep it to write \
+             the same files again"
+        )));
     }
-    if let Some(file) = pictures {
-        save(file, &handout::pictures(assignment, *variants)?)?;
+    handout::check_count(options.variants.unwrap_or(1), lines.len())
+}
+
+fn save_handouts(stock: &Stock, options: &Options) -> Result<()> {
+    let size = options.bank_size();
+    let mut shortages = stock.shortages_on_paper(size.variants);
+    if let Some(file) = &options.moodle {
+        save(file, handout::moodle(stock, size)?.as_bytes())?;
+        shortages.extend(stock.shortages_in_bank(size));
     }
-    if let Some(file) = moodle {
-        save(file, handout::moodle(assignment, *variants)?.as_bytes())?;
+    if let Some(file) = &options.paper {
+        save(file, handout::paper(stock, size.variants)?.as_bytes())?;
     }
-    handout::shortages(assignment, *variants).iter().for_each(|it| eprintln!("warning: {it}"));
+    if let Some(file) = &options.pictures {
+        save(file, &handout::pictures(stock, size.variants)?)?;
+    }
+    shortages.iter().for_each(|shortage| eprintln!("warning: {shortage}"));
     Ok(())
 }
 

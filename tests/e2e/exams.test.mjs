@@ -113,6 +113,25 @@ test.main("a student gets partial credit and then other numbers, on a phone", as
   assert.deepEqual(page.complaints, []);
 });
 
+test.main("an empty try ends only after a question, and a saved file and the browser keep the better try", async () => {
+  const page = await visit("ringscope/?assignment=../page.json");
+  await page.fill("#student", "Ada");
+  await page.click("#begin-homework");
+  await page.click("#task-1");
+  await page.locator(".give-up").dblclick({ delay: 50 });
+  await shows(page, ".exercise-feedback", "No part has an answer yet.");
+  await page.locator(".give-up", { hasText: "End without an answer" }).click();
+  await shows(page, ".exercise-feedback", "This try: 0 of 4 points.");
+  await page.click("#leave-exercise");
+  await download(page, "#save-submission", "empty.json");
+  for (const file of ["ada.json", "empty.json"]) {
+    await page.click("#leave-homework");
+    await page.setInputFiles("#choose-work", site.path(file));
+    await shows(page, "#homework-score", "4 of 10 points");
+  }
+  assert.deepEqual(page.complaints, []);
+});
+
 test.main("grading shows each try and names its mistake, and a copy earns nothing", async () => {
   await site.add("bob.json", read("ada.json").replace('"Ada"', '"Bob"'));
   const page = await visit("ringscope/?assignment=../page.json");
@@ -131,7 +150,7 @@ test.main("grading shows each try and names its mistake, and a copy earns nothin
 
 test.main("each exercise on paper fits on a page of A4 and of Letter, within its margins", async () => {
   const kinds = ringscope("exercise").stdout.match(/(?<=^ {2})\w+/gm);
-  ringscope("assign", ...kinds.flatMap((it) => ["--exercise", `${it} level=3`]), "--variants", "3", "--paper", "all.html");
+  ringscope("assign", ...kinds.flatMap((it) => ["--exercise", `${it} level=3`]), "--seed", "1", "--variants", "3", "--paper", "all.html");
   const page = await visit(pathToFileURL(site.path("all.html")).href);
   const sizes = await page.locator("section").evaluateAll((all) => all.map((it) => [it.scrollWidth - it.clientWidth, it.offsetHeight]));
   assert.equal(sizes.length, 2 * 3 * 12);

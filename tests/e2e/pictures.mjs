@@ -267,7 +267,7 @@ const PICTURES = {
   },
 
   async "lecturer-exam"() {
-    ringscope("assign", "--exercise", "replicas", "--exercise", "clocks", "--title", "Week 3", "--variants", "3", "--paper", "exam.html");
+    ringscope("assign", "--exercise", "replicas", "--exercise", "clocks", "--title", "Week 3", "--seed", "1", "--variants", "3", "--paper", "exam.html");
     const home = pathToFileURL(join(scratch, "exam.html")).href;
     const page = await visit({ width: 1480, height: 940 }, { home });
     await page.goto(home);

@@ -20,6 +20,7 @@ use crate::ui::widgets::fields::typed_value;
 use crate::ui::widgets::hooks::use_text;
 use crate::ui::{platform, practice};
 use ringscope_page::course::{Chapter, Course};
+use ringscope_page::homework::handout::{BankSize, Stock};
 use ringscope_page::homework::{Assignment, Content, Kind, Task, image_type};
 use ringscope_page::lessons::{ASSIGN, Listed, slips};
 use ringscope_page::practice::Kind as Skill;
@@ -34,7 +35,8 @@ const EXERCISE: &str = "exercise:";
 #[component]
 pub fn Author(props: &PanelProps) -> Html {
     let (homework, options) = (use_homework(props, ASSIGN), use_state(Html::default));
-    let (counts, cleared) = ([use_text("3"), use_text("30")], use_state(Assignment::default));
+    let counts = [use_text("3"), use_text(&BankSize::USUAL_QUESTIONS.to_string())];
+    let (cleared, stock) = (use_state(Assignment::default), use_mut_ref(Stock::default));
     let (fetching, setter) = (Rc::clone(&homework), options.setter());
     use_effect_with(props.is_hidden, move |is_hidden| {
         if !is_hidden {
@@ -80,7 +82,7 @@ pub fn Author(props: &PanelProps) -> Html {
             { stored::warning("assignment-unsaved", DRAFT_KEY, "assignment.json".to_owned()) }
             if !draft.tasks.is_empty() {
                 { outputs::for_homework(draft, &homework) }
-                { outputs::handouts(draft, &counts, &homework) }
+                { outputs::handouts(draft, &mut stock.borrow_mut(), &counts, &homework) }
             }
         </div>
     }

@@ -40,7 +40,7 @@ impl Posed for Turn {
     }
 
     fn giving_up(&self) -> &'static str {
-        text!("End this try")
+        if self.is_asking() { text!("End without an answer") } else { text!("End this try") }
     }
 
     fn news(&self) -> Option<&String> {

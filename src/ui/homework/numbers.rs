@@ -115,7 +115,7 @@ fn Value(
     let (is_open, show) = (given.is_empty(), text.setter());
     use_effect_with(given, move |given| show.set(given.clone()));
     let other = if is_open { drawn.clone() } else { String::new() };
-    let onchange = edit(line, set, move |line, event| line.set(name, &entered(&event)));
+    let onchange = edit(line, set, move |line, event| line.set_typed(name, &entered(&event)));
     let onclick = edit(line, set, move |line, _| line.set(name, &other));
     html! {
         <div class="field-and-control">

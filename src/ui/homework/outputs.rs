@@ -10,7 +10,8 @@ use crate::base::Result;
 use crate::ui::platform;
 use crate::ui::widgets::fields::{checkbox, chosen_value, list, typed, unlabelled};
 use ringscope_page::address::Destination;
-use ringscope_page::homework::{Assignment, MOST_TRIES, Task, handout, package, pool};
+use ringscope_page::homework::handout::{self, BankSize, Stock};
+use ringscope_page::homework::{Assignment, MOST_TRIES, Task, package, pool};
 use ringscope_page::lessons::HOMEWORK;
 use ringscope_page::text;
 
@@ -92,9 +93,10 @@ pub fn for_homework(draft: &Assignment, homework: &Rc<Homework>) -> Html {
     }
 }
 
-/// `counts` has the typed numbers of variants for paper, and for a bank.
+/// `counts` has the typed numbers of variants for paper, and for a bank. `stock` is kept between calls.
 pub fn handouts(
     draft: &Assignment,
+    stock: &mut Stock,
     counts: &[UseStateHandle<String>; 2],
     homework: &Rc<Homework>,
 ) -> Html {
@@ -106,11 +108,17 @@ pub fn handouts(
         return note.unwrap_or_default();
     }
     let [variants, questions] = counts.each_ref().map(|it| it.parse().unwrap_or(0));
-    let count = |id: &'static str, label: &'static str, state: &UseStateHandle<String>| {
+    let size = BankSize { questions, variants };
+    // The button that saves a file reports a damaged pool.
+    let _ = stock.follow(draft);
+    let count = |id: &'static str,
+                 label: &'static str,
+                 state: &UseStateHandle<String>,
+                 shortages: Vec<String>| {
         html! {
             <div class="counted">
-                <label>{ label }<input {id} type="number" min="1" max={pool::MOST_LINES.to_string()} value={(**state).clone()} oninput={typed(state)} /></label>
-                for shortage in handout::shortages(draft, state.parse().unwrap_or(0)) { <small>{ shortage }</small> }
+                <label>{ label }<input {id} type="number" min="0" max={pool::MOST_LINES.to_string()} value={(**state).clone()} oninput={typed(state)} /></label>
+                for shortage in shortages { <small>{ shortage }</small> }
             </div>
         }
     };
@@ -132,22 +140,24 @@ pub fn handouts(
         "moodle",
         "xml",
         text!("Save as Moodle XML"),
-        text!("Import it into a question bank. Each exercise gets a category."),
+        text!(
+            "Each exercise gets a category. No question is on the paper: without a paper, set Variants to 0."
+        ),
     ];
     html! {
         <>
             <h4>{ text!("Exam on paper") }</h4>
             { note }
-            { count("variants", text!("Variants"), &counts[0]) }
+            { count("variants", text!("Variants"), &counts[0], stock.shortages_on_paper(variants)) }
             <div class="lesson-list"><ol class="unmarked">
-                { output(paper, homework, async move |it| Ok(handout::paper(it, variants)?.into())) }
-                { output(pictures, homework, async move |it| handout::pictures(it, variants)) }
+                { output(paper, homework, async move |it| Ok(handout::paper(&Stock::of(it)?, variants)?.into())) }
+                { output(pictures, homework, async move |it| handout::pictures(&Stock::of(it)?, variants)) }
             </ol></div>
             <h4>{ text!("Question bank") }</h4>
-            { count("bank-questions", text!("Questions for each exercise"), &counts[1]) }
-            <small>{ text!("Questions in all: {count}", count = draft.exercises().map(|it| it.1.lines.len().min(questions)).sum::<usize>()) }</small>
+            { count("bank-questions", text!("Questions for each exercise"), &counts[1], stock.shortages_in_bank(size)) }
+            <small>{ text!("Questions in all: {count}", count = stock.questions_in_all(size)) }</small>
             <div class="lesson-list"><ol class="unmarked">
-                { output(bank, homework, async move |it| Ok(handout::moodle(it, questions)?.into())) }
+                { output(bank, homework, async move |it| Ok(handout::moodle(&Stock::of(it)?, size)?.into())) }
             </ol></div>
         </>
     }

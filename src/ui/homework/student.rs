@@ -78,20 +78,12 @@ impl Homework {
                 title = saved.assignment
             )));
         }
-        match &mut self.state.borrow_mut().student {
-            Some(student) if student.submission.identity() == saved.identity() => {
-                student.submission.take_from(&saved);
-                return student.store(false);
-            }
-            Some(_) => {
-                return Err(Error::refused(text!(
-                    "this is the work of {name}",
-                    name = saved.student
-                )));
-            }
-            None => {}
+        if self.state.borrow().student.is_none() {
+            // If storage fails, the file's work must still be added.
+            let _ = self.begin(Submission::new(&assignment.title, &saved.student), None);
         }
-        self.begin(saved, None)
+        let student = &mut self.state.borrow_mut().student;
+        student.as_mut().map_or(Ok(()), |student| student.continue_from(&saved))
     }
 
     fn begin(&self, submission: Submission, course: Option<CourseSystem>) -> Result<()> {

@@ -57,18 +57,25 @@ impl Assignment {
     }
 
     pub fn to_text(&self) -> String {
-        Kind::Assignment.write(self, self.exercises().next().is_some())
+        Kind::Assignment.write(self)
     }
 
     /// # Errors
-    /// If the task has a mistake, its name is taken, or the assignment is full.
-    pub fn add(&mut self, mut task: Task) -> Result<()> {
-        if self.tasks.len() == MOST_TASKS {
+    /// If the assignment has no room for so many more tasks.
+    pub fn check_room(&self, more: usize) -> Result<()> {
+        if self.tasks.len() + more > MOST_TASKS {
             return Err(Error::refused(text!(
                 "an assignment can have up to {count} tasks",
                 count = MOST_TASKS
             )));
         }
+        Ok(())
+    }
+
+    /// # Errors
+    /// If the task has a mistake, its name is taken, or the assignment is full.
+    pub fn add(&mut self, mut task: Task) -> Result<()> {
+        self.check_room(1)?;
         if self.tasks.iter().any(|other| other.name == task.name) {
             return Err(Error::refused(text!(
                 "the assignment already has a task {name}",

@@ -20,12 +20,14 @@ mod copies;
 mod course;
 pub mod download;
 mod draft;
+mod draw;
 mod equal_work;
 mod gradebook;
 mod grader;
 pub mod handout;
 mod home;
 mod images;
+mod merge;
 mod names;
 pub mod package;
 pub mod pool;
@@ -62,7 +64,7 @@ use serde::{Deserialize, Serialize};
 
 /// The largest file in bytes. That is room for a page with its assignment.
 pub const LARGEST: u64 = 32 << 20;
-/// The format of a file with exercises. A file without them has format 1, which earlier versions read.
+/// The format of assignments and submissions. Format 1 is the same without exercises.
 const FORMAT: u32 = 2;
 /// Stands before the submission in a link.
 const IN_LINK: &str = "#submission=";
@@ -89,9 +91,8 @@ impl Kind {
         named.or(text.contains(&format!("{IN_LINK}eN")).then_some(Self::Submission))
     }
 
-    fn write(self, content: &impl Serialize, has_exercises: bool) -> String {
-        let format = if has_exercises { FORMAT } else { 1 };
-        let file = File { kind: self.name().to_owned(), format, content };
+    fn write(self, content: &impl Serialize) -> String {
+        let file = File { kind: self.name().to_owned(), format: FORMAT, content };
         serde_json::to_string(&file).expect("all keys are names")
     }
 

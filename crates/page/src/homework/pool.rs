@@ -3,6 +3,8 @@
 //! Students, paper and question banks get only the lines of the pool. So a stored assignment does not change
 //! when a later version draws other numbers from a seed.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use super::{Assignment, Task};
@@ -27,14 +29,14 @@ const SEEDS_PER_ASSIGNMENT: u32 = 1_000_000;
 pub struct Pool {
     /// For a wholly right answer.
     pub points: usize,
-    /// They differ from each other, and there is at least one.
+    /// They differ from each other, and there is at least one. In a stored pool, two lines can have one look.
     pub lines: Vec<String>,
 }
 
 impl Pool {
     /// Completes a line from its seed and the following ones.
     fn draw(line: &Line, points: usize) -> Result<Self> {
-        let (mut lines, mut repeats, mut misses) = (Vec::new(), 0, 0);
+        let (mut lines, mut looks, mut repeats, mut misses) = (Vec::new(), BTreeSet::new(), 0, 0);
         for number in 0.. {
             let most_draws = if misses < MOST_MISSES { MOST_DRAWS } else { FEW_DRAWS };
             let drawn = match Exercise::completing_within(line, number, most_draws) {
@@ -42,7 +44,7 @@ impl Pool {
                 drawn => drawn.ok(),
             };
             misses += usize::from(drawn.as_ref().is_none_or(|it| it.draws == MOST_DRAWS));
-            let new = drawn.map(|it| it.line.to_string()).filter(|it| !lines.contains(it));
+            let new = drawn.filter(|it| looks.insert(it.look())).map(|it| it.line.to_string());
             repeats = if new.is_some() { 0 } else { repeats + 1 };
             lines.extend(new);
             if lines.len() == MOST_LINES || repeats == MOST_REPEATS {
@@ -75,6 +77,23 @@ pub fn points(text: &str) -> Result<usize> {
     })
 }
 
+/// Reads the line in a text for [`Assignment::add_exercise`], without the time that its pool takes.
+///
+/// # Errors
+/// If the line is wrong.
+pub fn checked_line(text: &str) -> Result<Line> {
+    let (line, _) = line_and_points(text)?;
+    Exercise::completing(&line, 0).map(|_| line)
+}
+
+fn line_and_points(text: &str) -> Result<(Line, usize)> {
+    let (given, rest): (Vec<_>, Vec<_>) =
+        text.split_whitespace().partition(|it| it.to_lowercase().starts_with("points="));
+    let given = given.last().and_then(|it| it.split_once('='));
+    let points = given.map_or(Ok(POINTS), |(_, value)| points(value))?;
+    Ok((Line::parse(&joined(rest, " "))?, points))
+}
+
 impl Task {
     /// The line of an exercise, with its open values. None for another task.
     pub fn line(&self) -> Option<Line> {
@@ -99,18 +118,15 @@ impl Assignment {
     /// # Errors
     /// If the line is wrong, or the assignment is full.
     pub fn add_exercise(&mut self, text: &str, seed: u32) -> Result<()> {
-        let (given, rest): (Vec<_>, Vec<_>) =
-            text.split_whitespace().partition(|it| it.to_lowercase().starts_with("points="));
-        let points =
-            given.last().and_then(|it| it.split_once('=')).map(|it| points(it.1)).transpose()?;
-        let mut line = Line::parse(&joined(rest, " "))?;
+        self.check_room(1)?;
+        let (mut line, points) = line_and_points(text)?;
         let (earlier, name) = self.free_name(line.kind);
         let own = seed
             .wrapping_sub(1)
             .wrapping_mul(SEEDS_PER_ASSIGNMENT)
             .wrapping_add(earlier * SEEDS_PER_TASK + 1);
         line.seed.get_or_insert(own.into());
-        let pool = Some(Pool::draw(&line, points.unwrap_or(POINTS))?);
+        let pool = Some(Pool::draw(&line, points)?);
         self.add(Task { name, text: line.to_string(), images: Vec::new(), pool })
     }
 

@@ -335,7 +335,7 @@ impl Sheet {
             ))
         })?;
         let (mut lines, mut count, mut is_scaled) = (self.lines.clone(), 0, true);
-        let [mut missing, mut closed, mut replaced] = [const { Vec::new() }; 3];
+        let [mut missing, mut closed, mut replaced, mut zeros] = [const { Vec::new() }; 4];
         for &at in self.by_id.values().flatten() {
             let (line, name) = (&mut lines[at], self.name(at));
             line.resize(line.len().max(self.head.len()), String::new());
@@ -352,6 +352,10 @@ impl Sheet {
                     if !cell.trim().is_empty() && old != new {
                         replaced.push(format!("{name} ({cell} → {grade})"));
                     }
+                    // Since 5.3, Moodle's `process_import_grades` takes a grade of 0 for no grade.
+                    if self.system == System::Moodle && new == Some(0.0) && old != new {
+                        zeros.push(name);
+                    }
                     (*cell, count) = (grade, count + 1);
                     is_scaled &= maximum.is_some();
                 }
@@ -361,6 +365,7 @@ impl Sheet {
             (text!("No graded submission, so unchanged:"), missing),
             (text!("Excused or locked, so unchanged:"), closed),
             (text!("An earlier grade is replaced:"), replaced),
+            (text!("Moodle 5.3 skips an uploaded grade of 0, so enter these yourself:"), zeros),
         ]);
         let notes = notes.iter().filter(|it| !it.1.is_empty());
         let notes = notes.map(|(why, names)| format!("{why} {}", names.join("; ")));

@@ -25,6 +25,8 @@ pub struct Student {
     pub(super) grader: Grader,
     /// The drafts of this visit, by their task.
     pub(super) begun: SortedMap<usize, Attempt>,
+    /// The random number of the browser that the work has come from, by a file or a course system.
+    pub(super) draw_elsewhere: Option<u32>,
 }
 
 /// The points that a student sees. A run that was left out had been checked before.
@@ -36,12 +38,13 @@ impl Student {
     /// The work has no marks until it is first stored.
     pub fn new(
         (assignment, id): (Rc<Assignment>, TaskId),
-        submission: Submission,
+        mut submission: Submission,
         course: Option<CourseSystem>,
         storage: Option<Box<dyn TextStorage>>,
     ) -> Self {
         let (grader, (tasks, begun)) = (Grader::new(&assignment), Default::default());
-        Self { assignment, id, submission, tasks, course, storage, grader, begun }
+        let draw_elsewhere = submission.draw.take();
+        Self { assignment, id, submission, tasks, course, storage, grader, begun, draw_elsewhere }
     }
 
     pub fn marks(&self) -> impl Iterator<Item = &Mark> {
@@ -100,7 +103,7 @@ impl Student {
     /// If neither the browser nor a course system stores the work.
     pub fn store(&mut self, repeats: bool) -> Result<()> {
         let (key, was_handed_in) = (self.key(), self.submission.is_handed_in);
-        self.merge();
+        self.merge()?;
         self.count()?;
         if self.is_in_review() {
             return Ok(());
@@ -128,22 +131,8 @@ impl Student {
         Ok(())
     }
 
-    fn key(&self) -> String {
+    pub(super) fn key(&self) -> String {
         storage_key(&self.id, &self.submission.identity())
-    }
-
-    /// Adds the browser's copy, which has the work of other tabs and of failed reports. The copy of
-    /// another attempt does not count.
-    pub(super) fn merge(&mut self) {
-        let stored =
-            self.storage.as_ref().and_then(|it| Submission::unpack(&it.read(&self.key())?).ok());
-        let is_same_attempt = |stored: &Submission| {
-            stored.attempt.zip(self.course.as_ref()).is_none_or(|(it, course)| it == course.attempt)
-        };
-        if let Some(stored) = stored.filter(is_same_attempt) {
-            self.submission.take_from(&stored);
-            self.submission.is_handed_in |= stored.is_handed_in;
-        }
     }
 
     fn count(&mut self) -> Result<()> {

@@ -24,7 +24,7 @@ pub struct Submission {
     /// The points that the student's page has shown. Grading only compares them with its own.
     pub score: usize,
     pub tasks: Vec<Work>,
-    /// The random number that chooses the lines of the next tries at exercises.
+    /// The random number that chooses the lines of the next tries at exercises, in the browser that has drawn it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub draw: Option<u32>,
     /// The attempt in a course system, once that is known to have this work.
@@ -73,7 +73,7 @@ impl Submission {
     }
 
     pub fn to_text(&self) -> String {
-        Kind::Submission.write(self, self.draw.is_some())
+        Kind::Submission.write(self)
     }
 
     /// `page` is the address of the page, with its query.
@@ -167,13 +167,12 @@ impl Submission {
     }
 
     /// Adds the work of another copy, where this one has none.
-    pub fn take_from(&mut self, other: &Self) {
-        self.draw = self.draw.or(other.draw);
+    pub(super) fn take_from(&mut self, other: &Self) {
         for Work { name, answers, proofs, tries } in &other.tasks {
             for (at, made) in tries.iter().enumerate() {
                 let own = &mut self.work_on(name).tries;
                 match own.get_mut(at) {
-                    Some(own) if own.is_omitted() => own.clone_from(made),
+                    Some(own) if own.stands_for(made) => own.clone_from(made),
                     Some(_) => {}
                     None => own.push(made.clone()),
                 }

@@ -42,6 +42,11 @@ impl Try {
         self.replies.is_empty()
     }
 
+    /// Whether it is what [`Self::omit`] has left of the other try.
+    pub(super) fn stands_for(&self, other: &Self) -> bool {
+        self.is_omitted() && (self.draw, self.points) == (other.draw, other.points)
+    }
+
     pub(super) fn omit(&mut self) {
         (self.digest, self.replies) = Default::default();
     }
@@ -90,6 +95,15 @@ impl Record {
     }
 }
 
+/// A stored try, after its check.
+pub(super) enum Checked {
+    /// With the points that it earns.
+    Marked(Attempt, usize),
+    Omitted,
+    /// It was made under another name, or for another line.
+    Foreign,
+}
+
 /// Remembers the exercises that it has read, since students share the lines of a pool.
 pub(super) struct Examiner {
     exercises: SortedMap<String, Rc<Exercise>>,
@@ -120,6 +134,26 @@ impl Examiner {
         Ok(exercise)
     }
 
+    /// Checks a try that comes after so many `earlier` ones, not counting foreign ones.
+    pub fn check(
+        &mut self,
+        (task, pool): (&Task, &Pool),
+        student: &str,
+        made: &Try,
+        earlier: usize,
+    ) -> Result<Checked> {
+        let exercise = self.exercise((task, pool), (student, made.draw), earlier)?;
+        Ok(if made.is_omitted() {
+            Checked::Omitted
+        } else if made.digest == digest(student, &exercise) {
+            let attempt = Attempt::marked(exercise, &made.replies);
+            let points = pool.points_for(attempt.score());
+            Checked::Marked(attempt, points)
+        } else {
+            Checked::Foreign
+        })
+    }
+
     /// A foreign try uses up none of the student's, who may have made it before the lecturer changed the task.
     pub fn record(
         &mut self,
@@ -133,16 +167,13 @@ impl Examiner {
             if record.used == record.allowed {
                 break;
             }
-            let exercise = self.exercise((task, pool), (&student, made.draw), record.used)?;
-            if made.is_omitted() {
-                record.omitted = record.omitted.max(made.points);
-            } else if made.digest == digest(&student, &exercise) {
-                let attempt = Attempt::marked(exercise, &made.replies);
-                let points = pool.points_for(attempt.score());
-                record.attempts.push((attempt, points));
-            } else {
-                record.has_foreign = true;
-                continue;
+            match self.check((task, pool), &student, made, record.used)? {
+                Checked::Marked(attempt, points) => record.attempts.push((attempt, points)),
+                Checked::Omitted => record.omitted = record.omitted.max(made.points),
+                Checked::Foreign => {
+                    record.has_foreign = true;
+                    continue;
+                }
             }
             record.used += 1;
         }

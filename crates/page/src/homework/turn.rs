@@ -15,6 +15,19 @@ pub struct Turn {
     pub can_repeat: bool,
     /// Says what the attempt has earned, or why it earns nothing.
     pub news: Option<String>,
+    /// The random number that has chosen the exercise.
+    draw: u32,
+}
+
+impl Turn {
+    /// Whether it asks the student to confirm that the try ends without an answer.
+    pub fn is_asking(&self) -> bool {
+        self.attempt.notice.as_deref() == Some(question_on_empty_answer())
+    }
+}
+
+fn question_on_empty_answer() -> &'static str {
+    text!("No part has an answer yet. If you end this try now, it counts, and earns no points.")
 }
 
 impl Student {
@@ -24,8 +37,8 @@ impl Student {
     /// # Errors
     /// If the task is no exercise, or only another browser has the last try.
     pub fn open_exercise(&mut self, at: usize, random: u32) -> Result<Turn> {
-        self.merge();
-        let draw = *self.submission.draw.get_or_insert(random);
+        self.merge()?;
+        let mut draw = self.own_draw(random)?;
         // If storage fails, the list of tasks has shown that error already.
         let _ = self.store(false);
         let task = &self.assignment.tasks[at];
@@ -33,9 +46,9 @@ impl Student {
         let mut record = self.grader.examiner.record(task, &self.submission)?;
         let has_next = self.is_open(at) && (!self.is_in_review() || record.attempts.is_empty());
         let attempt = if has_next {
-            let student = (&*self.submission.identity(), draw);
-            let exercise = self.grader.examiner.exercise(task, student, record.used)?;
-            self.draft_or(at, Attempt::new(exercise))
+            let next = self.next_exercise(at, &record, draw)?;
+            draw = next.draw;
+            self.draft_or(at, Attempt::new(next.exercise))
         } else {
             let elsewhere = || {
                 Error::not_found(text!(
@@ -45,7 +58,7 @@ impl Student {
             record.attempts.pop().ok_or_else(elsewhere)?.0
         };
         let tries = [record.used + usize::from(has_next), record.allowed];
-        Ok(Turn { task: at, attempt, tries, can_repeat: false, news: None })
+        Ok(Turn { task: at, attempt, tries, can_repeat: false, news: None, draw })
     }
 
     /// Makes a move in the open exercise, and remembers an answer that is not handed in yet.
@@ -56,7 +69,8 @@ impl Student {
         }
     }
 
-    /// Marks and stores a try. Unless the student `gives_up`, its answer must be complete.
+    /// Marks and stores a try. Unless the student `gives_up`, its answer must be complete. To give up without
+    /// any answer takes a second call.
     ///
     /// # Errors
     /// As [`Student::store`].
@@ -73,6 +87,10 @@ impl Student {
             turn.attempt.notice = Some(text!("A preview or review takes no answers.").into());
             return Ok(());
         }
+        if !turn.attempt.has_answer() && !turn.is_asking() {
+            turn.attempt.notice = Some(question_on_empty_answer().into());
+            return Ok(());
+        }
         let next = self.open_exercise(turn.task, 0)?;
         if next.attempt.step.is_some() || next.attempt.exercise.line != turn.attempt.exercise.line {
             *turn =
@@ -80,9 +98,8 @@ impl Student {
             return Ok(());
         }
         let task = &self.assignment.tasks[turn.task];
-        let (pool, draw) =
-            task.pool.as_ref().zip(self.submission.draw).ok_or_else(super::damaged)?;
-        let made = Try::of(&turn.attempt, pool, (&self.submission.identity(), draw));
+        let pool = task.pool.as_ref().ok_or_else(super::damaged)?;
+        let made = Try::of(&turn.attempt, pool, (&self.submission.identity(), next.draw));
         turn.news = Some(text!(
             "This try: {score} of {most} points.",
             score = made.points,

@@ -4,20 +4,18 @@
 //! "A,B" for "A, B", so there are only choices and numbers.
 
 use std::io;
-use std::rc::Rc;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use quick_xml::Writer;
 use quick_xml::events::{BytesDecl, BytesText, Event};
 
-use super::{SIZE, drawing, pools, written};
+use super::{BankSize, SIZE, Stock, check_count, drawing, written};
 use crate::drawing::element::Element;
 use crate::drawing::palette;
-use crate::homework::Assignment;
 use crate::practice::{Choice, Exercise, Input, Part, Reply};
 use crate::text;
-use ringscope_engine::base::{Result, joined};
+use ringscope_engine::base::{Error, Result, joined};
 
 type Xml = Writer<Vec<u8>>;
 
@@ -25,29 +23,36 @@ type Xml = Writer<Vec<u8>>;
 const WIDE_NUMBER: &str = "-9999.9";
 const WIDE_ENTRY: &str = "-99";
 
-/// A task with fewer lines than `count` gets fewer questions.
+/// A task with too few exercises gets fewer questions.
 ///
 /// # Errors
-/// If the assignment has no exercises, or the variants are too many.
-pub fn moodle(assignment: &Assignment, count: usize) -> Result<String> {
-    let pools = pools(assignment, count)?;
-    let tasks =
-        Vec::from_iter(pools.iter().map(|(all, _)| &all[all.len().saturating_sub(count)..]));
+/// If the assignment has no exercises beside those of the paper, or the questions are too many.
+pub fn moodle(stock: &Stock, size: BankSize) -> Result<String> {
+    check_count(size.questions, stock.shelves.len())?;
+    let mut tasks: Vec<Vec<Exercise>> = Vec::new();
+    for entries in stock.bank(size) {
+        tasks.push(entries.iter().rev().map(|entry| entry.exercise()).collect::<Result<_>>()?);
+    }
+    if tasks.iter().all(Vec::is_empty) {
+        return Err(Error::refused(text!(
+            "The bank would be empty, because the paper has all numbers of these exercises."
+        )));
+    }
     let mut xml = Writer::new_with_indent(Vec::new(), ' ', 1);
-    quiz(&mut xml, &assignment.title, &tasks).expect("memory suffices");
+    quiz(&mut xml, &stock.title, &tasks).expect("memory suffices");
     Ok(String::from_utf8(xml.into_inner()).expect("it has only texts"))
 }
 
-fn quiz(xml: &mut Xml, title: &str, tasks: &[&[Rc<Exercise>]]) -> io::Result<()> {
+fn quiz(xml: &mut Xml, title: &str, tasks: &[Vec<Exercise>]) -> io::Result<()> {
     xml.write_event(Event::Decl(BytesDecl::new("1.0", Some("UTF-8"), None)))?;
     xml.create_element("quiz").write_inner_content(|xml| {
-        for (number, exercises) in (1..).zip(tasks) {
+        for (number, exercises) in (1..).zip(tasks).filter(|(_, exercises)| !exercises.is_empty()) {
             let name = format!("{number}. {}", exercises[0].kind().title());
             // In a path, two slashes stand for one. The spaces keep those apart from the separators.
             let [title, name] = [title, &name].map(|it| html(it).replace('/', "//"));
             let path = format!("$course$/top/ {title} / {name}");
             question(xml, "category", |xml| field(xml, "category", &path, None))?;
-            for (variant, exercise) in (1..).zip(*exercises) {
+            for (variant, exercise) in (1..).zip(exercises) {
                 question(xml, "cloze", |xml| {
                     field(xml, "name", &format!("{} {variant:03}", exercise.kind().title()), None)?;
                     field(xml, "questiontext", &posed(exercise), Some(drawing(exercise, None)))?;
@@ -154,9 +159,11 @@ fn gaps(part: &Part, is_right: &dyn Fn(&Reply) -> bool) -> Vec<String> {
             .map(Some)
             .zip(options.iter().map(String::as_str))
             .chain(none.map(|it| (None, it)));
-        // Moodle decodes an answer once before it treats it as HTML.
+        // Moodle decodes an answer once before it treats it as HTML. A `#` would begin the answer's feedback:
+        // all versions read `\#` as that sign, but only those before MDL-88798 read `&amp;#` so.
         let answer = |(at, label)| {
-            [if is_right(at) { "=" } else { wrong }, &html(label).replace('&', "&amp;")].concat()
+            [if is_right(at) { "=" } else { wrong }, &html(label).replace("&#", r"&amp;\#")]
+                .concat()
         };
         format!("{kind}:{}", joined(labels.map(answer), "~"))
     };

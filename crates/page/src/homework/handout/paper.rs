@@ -1,19 +1,16 @@
 //! An exam as one HTML file for printing: the questions of all variants, and then their answers.
 
-use std::rc::Rc;
-
-use super::{Variant, drawing, variants, written};
+use super::{Stock, Variant, drawing, variants, written};
 use crate::drawing::element::Element;
 use crate::drawing::palette;
-use crate::homework::Assignment;
 use crate::practice::{Choice, Exercise, Input, Part, Reply};
 use crate::text;
-use ringscope_engine::base::Result;
+use ringscope_engine::base::{Result, joined};
 
 /// # Errors
 /// If the assignment has no exercises, or the variants are too many.
-pub fn paper(assignment: &Assignment, count: usize) -> Result<String> {
-    let (variants, title) = (variants(assignment, count)?, &assignment.title);
+pub fn paper(stock: &Stock, count: usize) -> Result<String> {
+    let (variants, title) = (variants(stock, count)?, &stock.title);
     let mut body = Element::new("body");
     for has_answers in [false, true] {
         for variant @ Variant { name, .. } in &variants {
@@ -60,31 +57,49 @@ fn sheet(heading: &str, Variant { exercises, .. }: &Variant, has_answers: bool) 
     sheet.class(if has_answers { "sheet answers" } else { "sheet" }).set("role", "presentation")
 }
 
-fn section(number: usize, (exercise, worth): &(Rc<Exercise>, usize), has_answers: bool) -> Element {
+fn section(number: usize, (exercise, worth): &(Exercise, usize), has_answers: bool) -> Element {
     let question = [
         tag("b", &format!("{number}.")),
         tag("span", &exercise.question()),
         tag("i", &format!("({})", points(*worth))),
     ];
-    let beside = parent("div", [drawing(exercise, None), table(&exercise.parts, has_answers)]);
+    let beside = parent("div", [drawing(exercise, None), table(exercise, has_answers)]);
     parent("section", [parent("p", question), beside])
 }
 
 /// Parts with one label share a row.
-fn table(parts: &[Part], has_answers: bool) -> Element {
-    let rows = || parts.chunk_by(|one, next| one.label == next.label);
+fn table(exercise: &Exercise, has_answers: bool) -> Element {
+    let (parts, places) = (&exercise.parts, Vec::from_iter(0..exercise.parts.len()));
+    let rows = || places.chunk_by(|one, next| parts[*one].label == parts[*next].label);
     let details = rows().next().filter(|it| it.len() > 1).map(|first| {
         parent(
             "tr",
-            [""].into_iter().chain(first.iter().map(|it| it.detail)).map(|it| tag("th", it)),
+            [""].into_iter()
+                .chain(first.iter().map(|at| parts[*at].detail))
+                .map(|it| tag("th", it)),
         )
     });
-    let row = |own: &[Part]| {
-        let cells =
-            own.iter().map(|it| cell(it, if has_answers { &it.key } else { &Reply::Missing }));
-        parent("tr", [tag("th", &own[0].label)].into_iter().chain(cells))
+    let cell = |at: &usize| match has_answers {
+        true => with_other_answers(cell(&parts[*at], &parts[*at].key), exercise, *at),
+        false => cell(&parts[*at], &Reply::Missing),
+    };
+    let row = |own: &[usize]| {
+        let cells = own.iter().map(cell);
+        parent("tr", [tag("th", &parts[own[0]].label)].into_iter().chain(cells))
     };
     parent("table", details.into_iter().chain(rows().map(row)))
+}
+
+/// Names the options of a single choice that are right although they are not its key.
+fn with_other_answers(cell: Element, exercise: &Exercise, at: usize) -> Element {
+    let part = &exercise.parts[at];
+    let Input::Choice(Choice { options, count: Some(1), .. }) = &part.input else { return cell };
+    let replies = (0..options.len()).map(|option| Reply::Chosen(vec![option]));
+    let others = replies.filter(|reply| *reply != part.key && exercise.is_right(at, reply));
+    match joined(others.map(|reply| part.written(&reply)), ", ") {
+        others if others.is_empty() => cell,
+        others => cell.child(tag("small", &text!("Also right: {others}", others))),
+    }
 }
 
 /// Returns a blank to write in, or boxes to mark.

@@ -110,6 +110,15 @@ fn a_file_with_the_name_of_another_student_gets_no_grade_except_in_a_group() {
 }
 
 #[test]
+fn students_with_a_grade_of_0_are_listed_for_moodle() {
+    let mut book = class(&[("Ada_1_assignsubmission_file/a.json", "Ada", 4)]);
+    book.add("Bob_2_assignsubmission_file/a.json", Ok(Submission::new(&quorums().title, "Bob")));
+    let (grades, notes) = in_moodle(&[("Ada", ""), ("Bob", "")], "4", &book);
+    assert_eq!(grades, ["4.00", "0.00"]);
+    assert!(notes.contains("grade of 0, so enter these yourself: Bob"), "{notes}");
+}
+
+#[test]
 fn moodles_page_for_an_empty_text_is_no_submission() {
     let path = "Ada_1_assignsubmission_onlinetext/onlinetext.html";
     let page = |body: &str| format!("<!DOCTYPE html><html><body>{body}</body></html>");

@@ -12,26 +12,32 @@ pub(super) fn assigned(lines: &[&str]) -> Assignment {
     assignment
 }
 
-fn student(assignment: &Assignment, work: Submission) -> Student {
+pub(super) fn student(assignment: &Assignment, work: Submission) -> Student {
     let mut storage = MemoryTexts::default();
     let id = assignment.open_in(&mut storage, &Home::File);
     Student::new((Rc::new(assignment.clone()), id), work, None, Some(Box::new(storage)))
 }
 
-fn named(assignment: &Assignment, name: &str) -> Student {
+pub(super) fn named(assignment: &Assignment, name: &str) -> Student {
     student(assignment, Submission::new(&assignment.title, name))
 }
 
 /// Makes a try with the first `right` parts, and leaves out the others.
-fn try_with(student: &mut Student, task: usize, right: usize) -> Turn {
+pub(super) fn try_with(student: &mut Student, task: usize, right: usize) -> Turn {
     let mut turn = student.open_exercise(task, 7).unwrap();
     let keys = turn.attempt.exercise.parts.iter().map(|it| it.key.clone());
     turn.attempt.replies.iter_mut().zip(keys).take(right).for_each(|(reply, key)| *reply = key);
     student.hand_in(&mut turn, true).unwrap();
+    if turn.is_asking() {
+        student.hand_in(&mut turn, true).unwrap();
+    }
     turn
 }
 
-fn scores(assignment: &Assignment, files: &[(&str, &Submission)]) -> Vec<(String, usize)> {
+pub(super) fn scores(
+    assignment: &Assignment,
+    files: &[(&str, &Submission)],
+) -> Vec<(String, usize)> {
     let mut book = Gradebook::new(assignment.clone());
     for (path, work) in files {
         book.add(path, Submission::all_in(&work.to_text()).remove(0));
@@ -91,14 +97,14 @@ fn an_unfinished_answer_waits_until_its_exercise_is_opened_again() {
     assert!(ada.open_exercise(1, 7).unwrap().attempt.is_skipped());
     let mut again = ada.open_exercise(0, 7).unwrap();
     assert!(!again.attempt.is_skipped() && again.attempt.replies == turn.attempt.replies);
-    ada.hand_in(&mut again, true).unwrap();
+    (0..2).for_each(|_| ada.hand_in(&mut again, true).unwrap());
     ada.make(&mut again, Move::GoTo(0));
     let next = ada.open_exercise(0, 7).unwrap();
     assert!(next.tries[0] == 2 && next.attempt.is_skipped() && next.attempt.step.is_none());
 }
 
 /// Opens the page again in the same browser.
-fn reloaded(before: &mut Student, name: &str) -> Student {
+pub(super) fn reloaded(before: &mut Student, name: &str) -> Student {
     Student { storage: before.storage.take(), ..named(&before.assignment, name) }
 }
 
@@ -150,6 +156,20 @@ fn a_stored_draft_belongs_to_one_student_and_one_try() {
     }
     try_with(&mut ada, 0, 1);
     assert!(drafts(&ada).is_empty());
+}
+
+#[test]
+fn a_try_without_an_answer_ends_only_after_a_question() {
+    let mut ada = named(&assigned(&["quorums"]), "Ada");
+    let mut turn = ada.open_exercise(0, 7).unwrap();
+    ada.hand_in(&mut turn, true).unwrap();
+    assert!(turn.is_asking() && ada.submission.tries("quorums").is_empty());
+    // After a move, it asks again.
+    ada.make(&mut turn, Move::Type(1, " ".into()));
+    ada.hand_in(&mut turn, true).unwrap();
+    assert!(turn.is_asking() && ada.submission.tries("quorums").is_empty());
+    ada.hand_in(&mut turn, true).unwrap();
+    assert!(!turn.is_asking() && ada.submission.tries("quorums").len() == 1);
 }
 
 #[test]
@@ -289,7 +309,7 @@ fn the_longest_work_fits_into_a_course_system_with_its_points() {
 }
 
 #[test]
-fn only_files_with_exercises_have_the_new_format() {
+fn all_files_have_the_newest_format() {
     let assignment = assigned(&["quorums"]);
     let mut ada = named(&assignment, "Ada");
     try_with(&mut ada, 0, 1);
@@ -299,7 +319,7 @@ fn only_files_with_exercises_have_the_new_format() {
         quorums().to_text(),
         solved(&quorums(), "Ada").to_text(),
     ];
-    assert_eq!(texts.map(|it| it.contains(r#""format":2"#)), [true, true, false, false]);
+    assert_eq!(texts.map(|it| it.contains(r#""format":2"#)), [true; 4]);
 }
 
 #[test]

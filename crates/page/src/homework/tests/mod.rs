@@ -4,6 +4,7 @@ mod course;
 mod downloads;
 mod exercises;
 mod handouts;
+mod merges;
 mod storage;
 
 use std::fs;
@@ -156,7 +157,7 @@ fn a_damaged_file_is_named_and_the_others_count() {
         file[..120].to_owned(),
         link[..120].to_owned(),
         file.replace("Week", "Day"),
-        file.replace("\"format\":1", "\"format\":3"),
+        file.replace("\"format\":2", "\"format\":3"),
         assignment.to_text(),
         format!("<a href='{link}'>{link}</a>\n{}", ada.to_link("")),
         file,
@@ -288,11 +289,12 @@ fn an_assignment_can_count_any_answer_but_not_any_run() -> Result<()> {
 }
 
 #[test]
-fn files_without_the_optional_fields_are_written_as_before() -> Result<()> {
+fn a_file_of_format_1_is_written_again_whole_in_the_newest_format() -> Result<()> {
     let kept = |name: &str| read(&format!("tests/compatibility/homework-1/{name}.json"));
-    assert_eq!(Assignment::parse(&kept("assignment"))?.to_text(), kept("assignment").trim());
+    let newest = |name: &str| kept(name).trim().replace(r#""format":1"#, r#""format":2"#);
+    assert_eq!(Assignment::parse(&kept("assignment"))?.to_text(), newest("assignment"));
     let submission = Submission::all_in(&kept("submission")).remove(0)?;
-    assert_eq!(submission.to_text(), kept("submission").trim());
+    assert_eq!(submission.to_text(), newest("submission"));
     Ok(())
 }
 
