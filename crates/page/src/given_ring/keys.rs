@@ -77,7 +77,8 @@ pub fn given_positions(text: &str) -> Vec<u32> {
 /// Puts a colon between each name and the number after it.
 fn placed(text: &str) -> String {
     let is_word_for_key = |word: &str| ["key", "schlüssel"].contains(&&*word.to_lowercase());
-    if text.contains([':', '=']) || !text.contains(char::is_alphabetic) {
+    let is_unclear = text.split_whitespace().any(has_thousands);
+    if is_unclear || text.contains([':', '=']) || !text.contains(char::is_alphabetic) {
         return text.to_owned();
     }
     let (mut keys, mut name) = (Vec::new(), Vec::new());

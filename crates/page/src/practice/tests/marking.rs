@@ -166,6 +166,7 @@ fn what_cannot_be_is_refused_with_its_cause() {
         ("quorums level=4", "from 1 to 3"),
         ("replicas tokens=A:4 B:9", "between single quotes"),
         ("replicas positions=64 tokens='A:4 B:70'", "no position 70"),
+        ("replicas keys='K1 1,000'", "without separators of thousands"),
         ("replicas keys=tea", "tea needs a position"),
         ("replicas keys='1 2 3 4 5 6 7 8 9'", "1 to 8 keys, not 9"),
         ("moves tokens='A:4 B:9' change='add C at=9'", "has a token already"),
