@@ -13,7 +13,12 @@ use ringscope_syntax::command_line;
 pub fn nodes(world: &World) -> String {
     let mut text = String::new();
     for status in world.node_statuses() {
-        let state = if status.up { "up" } else { "down" };
+        let state = match status.standing {
+            NodeRole::Gone => "removed",
+            NodeRole::Replaced => "replaced",
+            _ if status.up => "up",
+            _ => "down",
+        };
         let _ = writeln!(
             text,
             "{} {state}, incarnation {}, {}, {}, {}{}{}",
@@ -32,7 +37,7 @@ pub fn nodes(world: &World) -> String {
 /// Reports which nodes each node suspects to be down, one per line.
 pub fn views(world: &World) -> String {
     let mut text = String::new();
-    for status in world.node_statuses() {
+    for status in world.node_statuses().iter().filter(|it| !it.standing.is_over()) {
         let suspects = joined(&status.suspects, ", ");
         let _ = match (status.up, suspects.is_empty()) {
             (false, _) => writeln!(text, "{} is down", status.node),
