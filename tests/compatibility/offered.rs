@@ -34,7 +34,7 @@ fn of_the_program() -> Vec<String> {
         let text = help(Some(name));
         // Descriptions are indented further than the flags.
         let lines = text.lines().filter(|line| line.starts_with("      --"));
-        let flags = lines.filter_map(|line| line.split_whitespace().next());
+        let flags = lines.filter_map(|line| line.trim_start().split([' ', '[']).next());
         offered.push(format!("ringscope {name}"));
         offered.extend(flags.map(|flag| format!("ringscope {name} {flag}")));
     }

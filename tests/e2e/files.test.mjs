@@ -181,7 +181,7 @@ test("a guessed encoding is named with a value that depends on it, and can be co
   const page = await sharedPage(browser);
   await openLoaded(page);
   await choose(page, "towns.csv", Buffer.from("id;town\n1;\xA3\xF3d\x9F\n2;Wroc\xB3aw\n3;Gda\xF1sk\n", "latin1"));
-  assert.equal(await page.textContent(".import-guess"), "The encoding windows-1250 is a guess, which gives “Łódź”.");
+  assert.match(await page.textContent(".import-guess"), /^towns\.csv: Line 2 is not UTF-8, so the encoding windows-1250 is a guess, which gives “Łódź”\./);
   await page.selectOption("#import-encoding", "windows-1252");
   await page.locator("#import-cells td", { hasText: "£ódŸ" }).waitFor();
   assert.equal(await page.locator(".import-guess").count(), 0);
@@ -258,6 +258,16 @@ test("an import names its table without accents, warns of nodes that are down, a
   assert.match(await imported(page), /rejected 4/);
   const reasons = await page.locator(".refusals li").allTextContents();
   assert.deepEqual(reasons.map((it) => it.split(":")[0]), ["line 2", "line 3", "line 4", "line 5"]);
+});
+
+test("an import does not count a removed node as down", async () => {
+  const page = await sharedPage(browser);
+  await openLoaded(page);
+  await commands(page, "cluster nodes=4", "remove D", "run 30s", "nodes");
+  assert.match(await newest(page), /D removed/);
+  await choose(page, "Things.csv", "id,n\na,1\n");
+  await page.waitForSelector("#import-form");
+  assert.equal(await page.locator("#import-down").count(), 0);
 });
 
 test.main("files are dropped: a table, a scenario, a snapshot", async () => {
@@ -470,6 +480,23 @@ test.main("a CSV's numbers can be compared, and later files follow the table's t
   await importCsv(page, "Prices.csv", "Product,Price,Zip\nLamp,30,10115\n");
   assert.match(await found(page, "Prices", ["Price", ">", "9.99"]), /^4 items/);
   assert.match(await found(page, "Prices", ["Zip", "begins_with", "101"]), /^2 items/);
+  assert.deepEqual(page.complaints, []);
+});
+
+test.main("the preview shows what will be stored, and each column has its own type", async () => {
+  const page = await newPage(browser);
+  await openLoaded(page);
+  await choose(page, "Releases.csv", "id,price,size\n4.1,4.5,1.50\n4.10,4.10,2\n");
+  await page.waitForSelector("#import-form");
+  const lastRow = () => page.locator("#import-cells tbody tr:last-child td").allTextContents();
+  assert.deepEqual(await lastRow(), ["4.10", "4.1", "2"]);
+  await page.getByLabel("Type of price").selectOption("S");
+  await page.locator("#import-cells tbody tr:last-child td:nth-child(2)", { hasText: "4.10" }).waitFor();
+  await page.click("#import-begin");
+  assert.equal(await imported(page), "Items from Releases.csv: imported 2 of 2, rejected 0.");
+  await page.keyboard.press("Escape");
+  await commands(page, `call GetItem '{"TableName":"Releases","Key":{"id":{"S":"4.10"}}}'`);
+  assert.match(await newest(page), /"price":\{"S":"4\.10"\},"size":\{"N":"2"\}/);
   assert.deepEqual(page.complaints, []);
 });
 

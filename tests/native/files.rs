@@ -97,11 +97,56 @@ fn a_guessed_encoding_is_named_with_the_first_value_that_depends_on_it() {
     let towns = b"id;town\n1;\xA3\xF3d\x9F\n2;Wroc\xB3aw\n3;Gda\xF1sk\n";
     let (code, output, complaint) = folder.file("t.csv", towns).run(&["import", "t.csv"]);
     assert!(code == 0 && output.contains("Łódź"), "{output}");
-    let guess = "t.csv: the encoding windows-1250 is a guess, which gives “Łódź”. If that is wrong, \
-                 pass --encoding\n";
+    let guess = "t.csv: line 2 is not UTF-8, so the encoding windows-1250 is a guess, which gives \
+                 “Łódź”. If that is wrong, pass --encoding.";
     assert_eq!(complaint.matches(guess).count(), 1, "{complaint}");
     let (_, output, complaint) = folder.run(&["import", "t.csv", "--encoding", "latin1"]);
     assert!(output.contains("£ódŸ") && !complaint.contains("guess"), "{output}{complaint}");
+}
+
+#[test]
+fn one_invalid_byte_is_named_with_its_line() {
+    let folder = Folder::new("stray-byte");
+    let file = ["id,city\n1,Zürich\n2,Köln\n3,Land".as_bytes(), b"\x92s End\n"].concat();
+    let (_, _, complaint) = folder.file("t.csv", file).run(&["import", "t.csv"]);
+    for words in ["line 4 is not UTF-8", "--encoding utf-8 reads the other lines"] {
+        assert!(complaint.contains(words), "{complaint}");
+    }
+    let (code, output, complaint) = folder.run(&["import", "t.csv", "--encoding", "utf-8"]);
+    assert!(code == 1 && output.contains("Zürich") && output.contains("Köln"), "{output}");
+    assert!(complaint.contains("t.csv:4: the line is not valid UTF-8"), "{complaint}");
+}
+
+#[test]
+fn rows_without_their_last_empty_cells_give_the_same_items() {
+    let folder = Folder::new("short-rows");
+    let short = "id,a,b,c,d\n1,p,q\n2,p,q\n3,p,q,r\n4,p,q,r\n5,p,q,r,s\n";
+    let whole = short.replace("q\n", "q,,\n").replace("r\n", "r,\n");
+    let lines = folder.imported("T.csv", short, &[]);
+    assert_eq!(lines[0], "table T id");
+    assert_eq!(lines, folder.imported("T.csv", whole, &[]));
+}
+
+#[test]
+fn versions_and_codes_stay_text_unless_they_are_named() {
+    let folder = Folder::new("versions");
+    folder.file("T.csv", "id,part,price,runtime\na,4402,4.5,3.1\nb,12E12,4.10,3.10\n");
+    let import = |more: &[&str]| folder.run(&[&["import", "T.csv"], more].concat());
+    let (_, output, complaint) = import(&["--numbers"]);
+    let item = r#""part":{"S":"12E12"},"price":{"N":"4.1"},"runtime":{"S":"3.10"}"#;
+    assert!(output.contains(item), "{output}");
+    for why in [
+        r#"part is read as strings, because "12E12" has another notation than "4402""#,
+        r#"runtime is read as strings, because "3.1" and "3.10" would be the same number"#,
+    ] {
+        assert!(complaint.contains(why), "{complaint}");
+    }
+    let (_, output, complaint) = import(&["--numbers=Runtime,size"]);
+    assert!(output.contains(r#""price":{"S":"4.10"},"runtime":{"N":"3.1"}"#), "{output}");
+    assert!(complaint.contains(r#""3.1" and "3.10" become the same value"#), "{complaint}");
+    assert!(complaint.contains(r#"--numbers names "size", but no column"#), "{complaint}");
+    let (_, _, complaint) = import(&["--key", "runtime:N"]);
+    assert!(complaint.contains("1 of 2 items replace others"), "{complaint}");
 }
 
 #[test]

@@ -13,6 +13,7 @@ use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::DecoderResult;
 use serde::{Deserialize, Serialize};
 
+use crate::line_count::LineCount;
 use crate::signature::{HEAD, no_text};
 use ringscope_engine::base::{Error, Result};
 
@@ -54,11 +55,17 @@ pub struct Guess {
     pub encoding: Encoding,
     /// The first value that another encoding may change.
     pub value: String,
+    /// The first line that is not UTF-8. One stray byte is enough to cause a guess.
+    pub line: u64,
 }
 
 impl fmt::Display for Guess {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the encoding {} is a guess, which gives “{}”", self.encoding, self.value)
+        let Self { encoding, value, line } = self;
+        write!(
+            f,
+            "line {line} is not UTF-8, so the encoding {encoding} is a guess, which gives “{value}”"
+        )
     }
 }
 
@@ -74,6 +81,8 @@ pub struct Decoder {
     chosen: Option<encoding_rs::Decoder>,
     /// The bytes that wait for that choice, and how many of the first of them are known to be ASCII.
     waiting: (Vec<u8>, usize),
+    /// The line on which these bytes begin.
+    lines: LineCount,
     pub guess: Option<Guess>,
 }
 
@@ -95,6 +104,7 @@ impl Decoder {
         waiting.extend_from_slice(bytes);
         *ascii += encoding_rs::Encoding::ascii_valid_up_to(&waiting[*ascii..]);
         let passed = ascii.saturating_sub(CONTEXT);
+        self.lines.pass(&waiting[..passed]);
         out.extend(waiting.drain(..passed));
         *ascii -= passed;
         if is_last || waiting.len() > HEAD {
@@ -112,9 +122,11 @@ impl Decoder {
         let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
         detector.feed(sample, is_last);
         let encoding = detector.guess(None, Utf8Detection::Allow);
+        self.lines.pass(&sample[..encoding_rs::Encoding::utf8_valid_up_to(sample)]);
         self.guess = (encoding != encoding_rs::UTF_8).then(|| Guess {
             encoding: Encoding(encoding),
             value: first_beyond_ascii(&encoding.decode_without_bom_handling(sample).0),
+            line: self.lines.line,
         });
         encoding
     }
@@ -184,7 +196,7 @@ mod tests {
             let mut text = Vec::new();
             bytes.chunks(size).for_each(|piece| decoder.decode(piece, false, &mut text));
             decoder.decode(&[], true, &mut text);
-            (text, decoder.guess.map(|it| format!("{} {}", it.encoding, it.value)))
+            (text, decoder.guess.map(|it| format!("{} {} {}", it.encoding, it.value, it.line)))
         };
         let whole = in_pieces(usize::MAX);
         [1, 2, 3, 5, 1000].iter().for_each(|size| assert!(in_pieces(*size) == whole, "{size}"));
@@ -195,15 +207,25 @@ mod tests {
     fn a_guess_names_the_first_value_that_depends_on_it() {
         let late = "id,name\n".to_owned() + &"1,plain\n".repeat(20_000) + "2,Orléans\n3,Zürich\n";
         for (text, guess) in [
-            ("id;town\n1;Łódź\n2;Kraków\n3;Wrocław\n4;Gdańsk\n", "windows-1250 Łódź"),
-            ("id,city\n1,Москва\n2,Новосибирск\n", "windows-1251 Москва"),
-            ("id,city\n1,東京\n2,さいたま\n3,つくば\n", "Shift_JIS 東京"),
-            ("{\"city\":\"北京\",\"note\":\"中国的首都\"}", "GBK 北京"),
-            (&late, "windows-1252 Orléans"),
+            ("id;town\n1;Łódź\n2;Kraków\n3;Wrocław\n4;Gdańsk\n", "windows-1250 Łódź 2"),
+            ("id,city\n1,Москва\n2,Новосибирск\n", "windows-1251 Москва 2"),
+            ("id,city\n1,東京\n2,さいたま\n3,つくば\n", "Shift_JIS 東京 2"),
+            ("{\"city\":\"北京\",\"note\":\"中国的首都\"}", "GBK 北京 1"),
+            (&late, "windows-1252 Orléans 20002"),
         ] {
             let encoding: Encoding = guess.split(' ').next().unwrap().parse().unwrap();
             let found = decoded(&encoding.0.encode(text).0, None);
             assert!(found == (text.into(), Some(guess.to_owned())), "{guess}: {:?}", found.1);
+        }
+    }
+
+    #[test]
+    fn a_guess_names_the_line_of_the_first_invalid_byte() {
+        for end in ["\n", "\r\n", "\r"] {
+            let valid =
+                ["id,city", "1,Zürich", "2,Köln", "3,Málaga", "4,Orléans", "5,Land"].join(end);
+            let (_, guess) = decoded(&[valid.as_bytes(), b"\x92s End"].concat(), None);
+            assert_eq!(guess.as_deref(), Some("windows-1252 ZÃ¼rich 6"), "{end:?}");
         }
     }
 

@@ -40,7 +40,7 @@
 //! | `csv`, `json` | the rows of a file, in all their forms |
 //! | `reader` | items from the pieces of a file, with the settings in `options` |
 //! | `survey`, `propose` | what whole files have, and the keys that fit |
-//! | `stored_types` | the types that a table's items give to the columns of a CSV |
+//! | `fixed_types`, `stored_types` | the types that a table and its items give to the columns of a CSV |
 //! | `manifest` | the data files of an export to S3, of Data Pipeline, or of dynamodump |
 //! | `description` | the table in a request for CreateTable, or in the response of DescribeTable |
 //! | `model` | data models of NoSQL Workbench |
@@ -62,7 +62,9 @@ mod csv;
 mod description;
 mod encoding;
 mod export;
+mod fixed_types;
 mod json;
+mod line_count;
 mod lines;
 mod manifest;
 mod model;
@@ -80,12 +82,13 @@ mod zstd;
 
 pub use calls::{Call, Entry, LOADER, calls};
 pub use content::Content;
-pub use csv::{read_cells, write_cells};
+pub use csv::{ColumnFacts, SameNumber, WhyText, read_cells, typed_cell, write_cells};
 pub use description::Description;
 pub use encoding::{Encoding, Guess, text_of, text_of_utf8};
 pub use export::{
     Export, Loss, formulas, losses, newest_items, typed_attributes, write_for_spreadsheet,
 };
+pub use fixed_types::FixedTypes;
 pub use json::unwrapped;
 pub use lines::{delete_line, put_line, table_lines};
 pub use manifest::{DataFiles, Manifest, data_files, is_aside};

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::encoding::Encoding;
 use ringscope_engine::base::{Error, Result};
-use ringscope_engine::data::KeyAttribute;
+use ringscope_engine::data::{KeyAttribute, KeyKind};
 
 /// The separators that DynamoDB's import takes. If several divide a file equally well, the first
 /// one is right: a table with semicolons may have decimal commas.
@@ -47,6 +47,13 @@ pub struct ReadOptions {
     pub decimal: Option<Decimal>,
 }
 
+impl ReadOptions {
+    /// Whether a column of CSV is read as numbers.
+    pub fn is_number(&self, column: &str) -> bool {
+        self.typed.iter().any(|it| it.kind == KeyKind::N && *it.name == *column)
+    }
+}
+
 /// Where the names of the columns are.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Header {
@@ -64,6 +71,15 @@ pub enum Header {
 pub enum Decimal {
     Point,
     Comma,
+}
+
+impl Decimal {
+    pub fn mark(self) -> char {
+        match self {
+            Self::Point => '.',
+            Self::Comma => ',',
+        }
+    }
 }
 
 impl FromStr for Decimal {

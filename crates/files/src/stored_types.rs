@@ -3,7 +3,7 @@
 use ringscope_engine::base::SortedMap;
 use ringscope_engine::data::{AttributeValue, Item};
 
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoredTypes(SortedMap<Box<str>, Option<&'static str>>);
 
 impl StoredTypes {

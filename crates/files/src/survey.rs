@@ -1,13 +1,12 @@
 //! Looks through whole files before they are imported: how many items they have, which keys fit, and
 //! which columns have numbers.
 
-use crate::csv::{decimal_of, document, is_ambiguous};
-use crate::export::typed_attributes;
+use crate::csv::{ColumnFacts, NumberColumn, SameNumber, document};
+use crate::fixed_types::FixedTypes;
 use crate::options::{Decimal, Format, ReadOptions};
 use crate::propose::{KeySearch, Proposal};
-use crate::reader::{About, Layout, Row};
-use crate::stored_types::StoredTypes;
-use ringscope_engine::data::{AttributeValue, Item, KeyAttribute, KeyKind, TableSchema};
+use crate::reader::{About, Row};
+use ringscope_engine::data::{AttributeValue, Item, KeyAttribute, KeyKind};
 
 /// Number of items in the preview.
 const PREVIEWED: usize = 5;
@@ -24,14 +23,14 @@ pub struct Survey {
     pub first_refused: Option<(u64, String)>,
     /// Why the rest of a file cannot be read.
     pub fault: Option<String>,
-    /// The first items.
+    /// The first items, all from CSV or all from JSON.
     pub preview: Vec<Item>,
     search: KeySearch,
     /// The keys of deleted items. They decide if the files have no other items.
     deleted_keys: KeySearch,
     is_csv: bool,
     /// The columns of CSV, sorted by name.
-    numbers: Vec<NumberColumn>,
+    columns: Vec<Column>,
     /// Numbers that are written with a point, and with a comma.
     decimals: (u64, u64),
     /// Number of rows that look like totals, and whether the last row does.
@@ -39,15 +38,11 @@ pub struct Survey {
 }
 
 #[derive(Clone, Debug)]
-struct NumberColumn {
+struct Column {
     name: Box<str>,
-    /// Numbers of cells that are numbers, and of others. Empty cells do not count.
-    numbers: u64,
-    others: u64,
-    /// The first cell that is not a number.
-    first_other: Box<str>,
-    /// The first number whose comma can be a decimal sign, or separate thousands.
-    unclear: Option<Box<str>>,
+    cells: NumberColumn,
+    /// Whether its heading says that it has strings.
+    is_stated: bool,
     /// Whether a cell is a list or a map with a value in DynamoDB JSON.
     has_document: bool,
 }
@@ -79,12 +74,13 @@ impl Survey {
                 self.deleted_keys.add(item);
                 continue;
             }
-            if self.preview.len() < PREVIEWED {
+            let is_csv = about.layout.format() == Format::Csv;
+            if self.preview.len() < PREVIEWED && is_csv == self.is_csv {
                 self.preview.push(item.clone());
             }
             self.search.add(item);
-            if let Layout::Csv { .. } = about.layout {
-                item.iter().for_each(|(name, value)| self.look_at(name, value));
+            if is_csv {
+                item.iter().for_each(|(name, value)| self.look_at(name, value, about.has_types));
                 let is_total = |value: &AttributeValue| match value {
                     AttributeValue::S(text) => {
                         TOTALS.iter().any(|total| total.eq_ignore_ascii_case(text.trim()))
@@ -106,49 +102,26 @@ impl Survey {
         self.fault.get_or_insert_with(|| why.to_owned());
     }
 
-    fn look_at(&mut self, name: &str, value: &AttributeValue) {
+    fn look_at(&mut self, name: &str, value: &AttributeValue, is_stated: bool) {
         let AttributeValue::S(text) = value else { return };
-        let found = self.numbers.binary_search_by(|column| (*column.name).cmp(name));
-        let at = found.unwrap_or_else(|at| {
-            let (name, first_other) = (name.into(), "".into());
-            self.numbers.insert(
-                at,
-                NumberColumn {
-                    name,
-                    numbers: 0,
-                    others: 0,
-                    first_other,
-                    unclear: None,
-                    has_document: false,
-                },
-            );
+        let at = self.position(name).unwrap_or_else(|at| {
+            let (name, cells) = (name.into(), NumberColumn::default());
+            self.columns.insert(at, Column { name, cells, is_stated, has_document: false });
             at
         });
-        let column = &mut self.numbers[at];
+        let column = &mut self.columns[at];
         column.has_document = column.has_document || text.contains(':') && document(text).is_some();
-        if column.others > column.numbers + 9 {
-            return;
-        }
-        let decimal = decimal_of(text);
-        let digits = text.trim().trim_start_matches(['-', '+']);
-        // A postal code such as 01234 is text, and so is a phone number such as +4930123456.
-        let is_phone =
-            text.trim().starts_with('+') && digits.len() > 7 && !digits.contains(['.', ',']);
-        let is_code = is_phone
-            || digits.len() > 1 && digits.starts_with('0') && !digits[1..].starts_with(['.', ',']);
-        if is_code || decimal.is_none() && !is_ambiguous(text) {
-            if column.others == 0 {
-                column.first_other = text.clone();
-            }
-            column.others += 1;
-            return;
-        }
-        column.numbers += 1;
-        if decimal.is_none() && text.contains(',') {
-            column.unclear.get_or_insert_with(|| text.clone());
-        }
+        let decimal = column.cells.add(text);
         self.decimals.0 += u64::from(decimal == Some(Decimal::Point));
         self.decimals.1 += u64::from(decimal == Some(Decimal::Comma));
+    }
+
+    fn position(&self, column: &str) -> Result<usize, usize> {
+        self.columns.binary_search_by(|it| (*it.name).cmp(column))
+    }
+
+    fn cells(&self, column: &str) -> Option<&NumberColumn> {
+        Some(&self.columns[self.position(column).ok()?].cells)
     }
 
     /// Proposes keys. In CSV, a column of numbers may also be a key of type number.
@@ -175,36 +148,32 @@ impl Survey {
         self.search.replaced(partition, sort)
     }
 
-    /// Returns the columns of CSV that have only numbers, as attributes of this type.
-    pub fn number_columns(&self) -> Vec<KeyAttribute> {
-        let numbers = self.numbers.iter().filter(|column| column.others == 0);
-        numbers.map(|column| KeyAttribute::new(column.name.clone(), KeyKind::N)).collect()
+    /// Returns the facts about each column of CSV that has values and no type in its heading, sorted by
+    /// name. `given` are the options with which the files were read.
+    pub fn columns(&self, given: &ReadOptions) -> Vec<ColumnFacts> {
+        let decimal = given.decimal.or(self.decimal());
+        let columns = self.columns.iter().filter(|it| !it.is_stated);
+        columns.map(|it| it.cells.facts(&it.name, decimal)).collect()
     }
 
     /// Completes the options with which the surveyed files are read into a table. A column gets the type
-    /// that the schema defines, or else the one of the table's items. Any other column that has only numbers
-    /// gets that type with `numbers`, and so does a TTL attribute.
-    pub fn complete(
-        &self,
-        options: &mut ReadOptions,
-        (schema, stored): (&TableSchema, &StoredTypes),
-        numbers: bool,
-    ) {
+    /// that the table gives it. Of the others, those named in `numbers` become numbers.
+    pub fn complete(&self, options: &mut ReadOptions, fixed: &FixedTypes, numbers: &[Box<str>]) {
         options.decimal = options.decimal.or(self.decimal());
-        let keys = typed_attributes(schema);
         (options.typed, options.other_types, options.documents) =
-            (keys.clone(), Vec::new(), Vec::new());
-        for column in self.numbers.iter().filter(|it| keys.iter().all(|key| key.name != it.name)) {
+            (fixed.keys.clone(), Vec::new(), Vec::new());
+        for column in self.columns.iter().filter(|it| !fixed.is_key(&it.name)) {
             let name = column.name.clone();
-            let is_ttl = schema.expiry.as_ref().is_some_and(|it| it.attribute == name);
-            match stored.get(&name) {
+            let is_number = match fixed.expiry.as_ref() == Some(&name) {
+                true => column.cells.first_text.is_none(),
+                false => numbers.contains(&name),
+            };
+            match fixed.stored.get(&name) {
                 Some("S") => {}
                 Some("N") => options.typed.push(KeyAttribute::new(name, KeyKind::N)),
                 Some("B") => options.typed.push(KeyAttribute::new(name, KeyKind::B)),
                 Some(other) => options.other_types.push((name, other.into())),
-                None if column.others == 0 && (numbers || is_ttl) => {
-                    options.typed.push(KeyAttribute::new(name, KeyKind::N))
-                }
+                None if is_number => options.typed.push(KeyAttribute::new(name, KeyKind::N)),
                 None => options.documents.extend(column.has_document.then_some(name)),
             }
         }
@@ -213,26 +182,21 @@ impl Survey {
     /// Returns a cell such as `1,234` that these completed options cannot read, because neither they nor the
     /// file tell the decimal sign.
     pub fn unclear_number(&self, options: &ReadOptions) -> Option<&str> {
-        let is_number =
-            |name: &str| options.typed.iter().any(|it| it.kind == KeyKind::N && *it.name == *name);
-        let mut columns =
-            self.numbers.iter().filter(|it| options.decimal.is_none() && is_number(&it.name));
-        columns.find_map(|it| it.unclear.as_deref())
+        let mut columns = self
+            .columns
+            .iter()
+            .filter(|it| options.decimal.is_none() && options.is_number(&it.name));
+        columns.find_map(|it| it.cells.unclear.as_deref())
+    }
+
+    /// Returns two cells of a column of CSV that these completed options turn into the same number.
+    pub fn same_number(&self, column: &str, options: &ReadOptions) -> Option<SameNumber> {
+        self.cells(column).filter(|_| options.is_number(column))?.same_number(options.decimal)
     }
 
     /// Returns the first cell of a column of CSV that is not a number.
     pub fn first_text_in(&self, column: &str) -> Option<&str> {
-        self.numbers
-            .iter()
-            .find(|it| *it.name == *column && it.others > 0)
-            .map(|it| &*it.first_other)
-    }
-
-    /// Returns the columns of CSV in which most cells are numbers, each with the first cell that is
-    /// none.
-    pub fn almost_numbers(&self) -> impl Iterator<Item = (&str, &str)> {
-        let almost = self.numbers.iter().filter(|it| it.others > 0 && it.numbers >= 2 * it.others);
-        almost.map(|column| (&*column.name, &*column.first_other))
+        self.cells(column)?.first_text.as_deref()
     }
 
     /// Whether only the last row of CSV looks like a total of the others.
@@ -253,7 +217,8 @@ impl Survey {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Reader;
+    use crate::{Reader, StoredTypes, WhyText};
+    use ringscope_engine::data::TableSchema;
 
     fn surveyed(file: &str) -> Survey {
         let (mut reader, mut survey) = (Reader::new(None, Vec::new()), Survey::default());
@@ -272,15 +237,21 @@ mod tests {
         keys.iter().map(ToString::to_string).collect()
     }
 
+    fn numbers(survey: &Survey) -> Vec<Box<str>> {
+        ColumnFacts::numbers(&survey.columns(&ReadOptions::default()))
+    }
+
     #[test]
     fn columns_of_numbers_are_found() {
         let survey = surveyed("id;price;zip;n;x\na;1,5;01234;1;2\nb;1.234,5;99999;;x\n");
-        assert_eq!(named(&survey.number_columns()), ["n:N", "price:N"]);
+        assert_eq!(numbers(&survey), ["n".into(), "price".into()]);
         assert_eq!(survey.decimal(), Some(Decimal::Comma));
         assert_eq!(surveyed("id,n\n7,1.5\n").decimal(), Some(Decimal::Point));
         assert_eq!(surveyed("id,n\n7,15\n").decimal(), None);
         let almost = surveyed("id,n\na,1\nb,2\nc,n/a\nTotal,3\n");
-        assert_eq!(almost.almost_numbers().collect::<Vec<_>>(), [("n", "n/a")]);
+        let [id, n] = &almost.columns(&ReadOptions::default())[..] else { panic!("two columns") };
+        assert!(!id.looks_numeric && n.looks_numeric);
+        assert_eq!(n.why_text, Some(WhyText::NotANumber("n/a".into())));
         assert!(almost.ends_with_total() && !surveyed("id\nTotal\na\nb\n").ends_with_total());
     }
 
@@ -290,7 +261,8 @@ mod tests {
         let key = KeyAttribute::new("id", KeyKind::S);
         let schema = TableSchema::new("Things".parse().unwrap(), key, None, Default::default());
         let (survey, mut options) = (surveyed(file), ReadOptions::default());
-        survey.complete(&mut options, (&schema, &StoredTypes::of(&stored)), numbers);
+        let numbers = if numbers { self::numbers(&survey) } else { Vec::new() };
+        survey.complete(&mut options, &FixedTypes::of(&schema, StoredTypes::of(&stored)), &numbers);
         if let Some(cell) = survey.unclear_number(&options) {
             return Err(cell.to_owned());
         }
@@ -323,6 +295,12 @@ mod tests {
         let item = first_item("id,price,zip,phone\na,\"1,200.00\",01067,+4930123456\n", &[], true);
         assert_eq!(item.unwrap(), r#"{"id":"a","phone":"+4930123456","price":1200,"zip":"01067"}"#);
         assert_eq!(first_item("id,price\na,\"1,200\"\n", &[], true), Err("1,200".to_owned()));
+    }
+
+    #[test]
+    fn a_heading_with_the_type_string_keeps_it() {
+        let item = first_item("id (S),zip (S),n (N)\na,10115,1\n", &[], true);
+        assert_eq!(item.unwrap(), r#"{"id":"a","n":1,"zip":"10115"}"#);
     }
 
     #[test]

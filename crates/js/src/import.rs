@@ -11,8 +11,8 @@ use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::{Item, Json, Resolution, TableName, TableSchema};
 use ringscope_engine::sim::World;
 use ringscope_files::{
-    About, Content, HEAD, Header, ReadOptions, Reader, Row, StoredTypes, Survey, newest_items,
-    separator, table_lines,
+    About, ColumnFacts, Content, FixedTypes, HEAD, Header, ReadOptions, Reader, Row, StoredTypes,
+    Survey, newest_items, separator, table_lines,
 };
 
 /// Rows that are written at one instant.
@@ -134,7 +134,12 @@ impl Cluster {
         let schema = self.schema(name.unwrap_or("Imported"), (key, sort), &survey)?;
         let stored =
             StoredTypes::of(newest_items(self.world(), &schema.name).iter().map(|it| &**it));
-        survey.complete(&mut reading, (&schema, &stored), *numbers);
+        let columns = if *numbers { survey.columns(&reading) } else { Vec::new() };
+        survey.complete(
+            &mut reading,
+            &FixedTypes::of(&schema, stored),
+            &ColumnFacts::numbers(&columns),
+        );
         let guess = about.guess.as_ref().map(|guess| format!("; {guess}")).unwrap_or_default();
         let mut report = ImportReport {
             table: schema.name.to_string(),

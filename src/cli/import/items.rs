@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use super::columns::choose_types;
 use super::source::Source;
 use super::table::Table;
 use super::target::Change;
 use super::{Importer, say_left_out};
 use crate::base::{Error, Result, joined};
-use crate::data::{Expiry, Resolution, TableName, TableSchema};
-use crate::files::{Description, ReadOptions, StoredTypes, Survey};
+use crate::data::{Resolution, TableName, TableSchema};
+use crate::files::{Description, FixedTypes, ReadOptions, StoredTypes, Survey};
 
 /// Number of refused items that are listed. The others are only counted.
 pub const MAX_LISTED: usize = 20;
@@ -36,25 +37,8 @@ impl Importer<'_> {
             true => self.out.stored_types(table)?,
             false => StoredTypes::default(),
         };
-        survey.complete(&mut options, (&schema, &stored), self.options.numbers);
-        if self.options.numbers {
-            for (column, cell) in survey.almost_numbers().filter(|it| stored.get(it.0).is_none()) {
-                notice!("column {column} is read as strings, because {cell:?} is not a number");
-            }
-        }
-        if let Some(Expiry { attribute, .. }) = &schema.expiry
-            && let Some(cell) = survey.first_text_in(attribute)
-        {
-            notice!(
-                "column {attribute} is read as strings, which never expire, because {cell:?} is not a number"
-            );
-        }
-        if !options.documents.is_empty() {
-            notice!(
-                "columns with lists or maps: {}. Other values have no type in CSV: see --numbers",
-                options.documents.join(", ")
-            );
-        }
+        let fixed = FixedTypes::of(&schema, stored);
+        choose_types(&mut options, survey, &fixed, self.options.numbers.as_deref());
         if survey.ends_with_total() {
             notice!("the last row looks like a total, and is read as an item all the same");
         }
@@ -63,7 +47,11 @@ impl Importer<'_> {
         }
         self.out.begin(survey.items);
         let (partition, sort) = (&*schema.partition_key.name, schema.sort_key.as_ref());
-        let replaced = survey.replaced(partition, sort.map(|key| &*key.name));
+        // The survey has compared the keys as texts.
+        let has_same_numbers =
+            schema.key_attributes().any(|key| survey.same_number(&key.name, &options).is_some());
+        let replaced =
+            survey.replaced(partition, sort.map(|key| &*key.name)).filter(|_| !has_same_numbers);
         let mut keys = replaced.is_none().then(BTreeSet::new);
         let (mut items, mut refused, mut complaints) = (0, 0, Vec::new());
         let mut faults = Vec::new();

@@ -4,6 +4,7 @@
 //! Each file of items is read twice: first to recognise its format, keys and columns of numbers,
 //! then to write its items.
 
+mod columns;
 mod grouping;
 mod items;
 mod seeds;
@@ -67,10 +68,11 @@ pub struct Import {
     /// Take the first line of a CSV file for the names of the columns, whatever it has.
     #[arg(long, conflicts_with = "columns")]
     header: bool,
-    /// Read CSV columns that have only numbers as numbers. By default all columns but keys are
-    /// strings, as in DynamoDB's own import.
-    #[arg(long)]
-    numbers: bool,
+    /// Read CSV columns that have only numbers as numbers, but not versions and codes. With names, as in
+    /// --numbers=price,weight, read exactly these columns as numbers. By default all columns but keys
+    /// are strings, as in DynamoDB's own import.
+    #[arg(long, num_args = 0..=1, require_equals = true, value_delimiter = ',', value_name = "COLUMNS")]
+    numbers: Option<Vec<String>>,
     /// Decimal sign of the numbers in CSV, where it is not clear: point or comma.
     #[arg(long)]
     decimal: Option<Decimal>,

@@ -158,7 +158,11 @@ impl Source {
         if let Some(guess) = &reader.about().guess
             && !self.is_guess_told.replace(true)
         {
-            notice!("{}: {guess}. If that is wrong, pass --encoding", self.name);
+            notice!(
+                "{}: {guess}. If that is wrong, pass --encoding. For example, --encoding utf-8 reads \
+                 the other lines if they are valid",
+                self.name
+            );
         }
         Ok((reader.about().clone(), fault.map(|why| Error::invalid(why).about(&self.name))))
     }

@@ -26,9 +26,9 @@ pub struct Tables {
     /// of CloudFormation, SAM or CDK, and all else that `ringscope import` reads. TABLE=FILE names the table of a file.
     #[arg(long = "tables", num_args = 1.., value_name = "FILE")]
     table_files: Vec<PathBuf>,
-    /// In these files, read CSV columns that have only numbers as numbers.
-    #[arg(long, requires = "table_files")]
-    numbers: bool,
+    /// In these files, read CSV columns that have only numbers as numbers, or else the named ones.
+    #[arg(long, requires = "table_files", num_args = 0..=1, require_equals = true, value_delimiter = ',', value_name = "COLUMNS")]
+    numbers: Option<Vec<String>>,
     #[command(flatten)]
     parameters: Parameters,
     #[arg(skip)]
@@ -97,7 +97,7 @@ impl Tables {
             return Ok(contents);
         }
         let mut refused = templates.create(None, groups.is_empty(), &mut contents)?;
-        let options = Import { numbers: self.numbers, ..Import::default() };
+        let options = Import { numbers: self.numbers.clone(), ..Import::default() };
         let mut importer = Importer::new(&options, &mut contents, &templates);
         for files in groups {
             refused += importer.import_files(files)?;

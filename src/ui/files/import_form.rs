@@ -4,12 +4,15 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::import_columns::{ImportColumns, type_name};
 use super::state::{Choice, Chosen};
-use crate::data::{KeyAttribute, KeyKind, TableSchema};
+use crate::data::{KeyAttribute, TableSchema};
+use crate::files::FixedTypes;
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::files::state::Files;
 use crate::ui::widgets::fields::{check, chosen, chosen_value, list, problem, typed};
 use crate::ui::widgets::hooks::{use_flag, use_message, use_text};
+use ringscope_page::files::columns::{Columns, fixed_types};
 use ringscope_page::files::preview::{Correction, Preview};
 use ringscope_page::session::PageSession;
 use ringscope_page::shell::view::View;
@@ -37,7 +40,7 @@ impl PartialEq for FormProps {
 /// table is new.
 #[component]
 pub fn ImportForm(props: &FormProps) -> Html {
-    let Chosen { preview, name, .. } = &*props.chosen;
+    let Chosen { preview, name, options, .. } = &*props.chosen;
     let candidates = &preview.proposal.candidates;
     let text_of = |at: Option<usize>| {
         at.and_then(|at| preview.proposed_key(at)).map(ToString::to_string).unwrap_or_default()
@@ -45,16 +48,25 @@ pub fn ImportForm(props: &FormProps) -> Html {
     let table = use_text(&props.chosen.table);
     let partition = use_text(&text_of(Some(preview.proposal.partition)));
     let sort = use_text(&text_of(preview.proposal.sort));
-    let (stops, numbers, keeps) = (use_flag(false), use_flag(true), use_flag(false));
+    let (stops, keeps) = (use_flag(false), use_flag(false));
+    let numbers = use_state(|| preview.numbers());
     let error = use_message();
     let known = props.view.tables.iter().find(|schema| schema.name.as_str() == table.trim());
     let named = |text: &str| candidates.iter().find(|it| it.to_string() == text).cloned();
+    let new_keys = Vec::from_iter([named(&partition), named(&sort)].into_iter().flatten());
+    let fixed = use_memo((known.cloned(), new_keys), |(known, keys)| match known {
+        Some(schema) => props.driver.ask(|it: &PageSession| fixed_types(schema, it.world())),
+        None => FixedTypes { keys: keys.clone(), ..FixedTypes::default() },
+    });
+    let columns = use_memo((fixed, (*numbers).clone()), |(fixed, numbers)| {
+        Columns::of(preview, options, fixed, numbers)
+    });
     let choice = Choice {
         table: table.to_string(),
         partition: named(&partition),
         sort: named(&sort),
         stops: *stops,
-        numbers: *numbers,
+        columns: Rc::clone(&columns),
         keeps_empty_strings: *keeps,
     };
     let (files, report) = (Files::of(&props.driver), error.setter());
@@ -67,12 +79,7 @@ pub fn ImportForm(props: &FormProps) -> Html {
         let chosen = Rc::clone(&props.chosen);
         move |keys| replaced(&chosen.preview, keys)
     });
-    let misfits = use_memo(known.cloned(), |known| {
-        let of =
-            |schema| props.driver.ask(|it: &PageSession| preview.misfits((schema, it.world())));
-        known.as_ref().map(of).unwrap_or_default()
-    });
-    let guesses = preview.guesses();
+    let guesses = preview.guesses(&Vec::from_iter(props.chosen.files.iter().map(|it| &*it.path)));
     let is_in_doubt = !guesses.is_empty() || props.chosen.options.encoding.is_some();
     let (shown, folded): (Vec<_>, _) =
         Correction::ALL.into_iter().partition(|it| *it == Correction::Encoding && is_in_doubt);
@@ -81,18 +88,15 @@ pub fn ImportForm(props: &FormProps) -> Html {
         <form class="import-form" id="import-form" onsubmit={import}>
             <fieldset class="pair">
                 <legend>{ text!("Import {name}", name) }</legend>
-                { looked_at(preview, *numbers, known.is_some()) }
-                { for misfits.iter().map(|it| html! { <p class="notice">{ it }</p> }) }
-                { cells(preview) }
+                { looked_at(preview, &columns, known.is_some()) }
+                <ImportColumns columns={Rc::clone(&columns)} {numbers} />
+                { for columns.warnings.iter().map(|it| html! { <p class="notice">{ it }</p> }) }
                 { for guesses.iter().map(|it| html! { <p class="notice import-guess">{ it }</p> }) }
                 { for shown.into_iter().map(correct) }
                 if preview.is_csv() {
                     <details class="corrections">
                         <summary>{ text!("Correct how the file is read") }</summary>
                         { for folded.into_iter().map(correct) }
-                        if !preview.survey.number_columns().is_empty() {
-                            { check("import-numbers", &numbers, text!("Import columns of numbers as numbers")) }
-                        }
                         { check("import-empty", &keeps, text!("Import \"\" as an empty string")) }
                     </details>
                 }
@@ -113,7 +117,7 @@ pub fn ImportForm(props: &FormProps) -> Html {
                            keep them apart.", count = grouped(*replaced)) }
                     </p>
                 }
-                if props.view.scene.nodes.iter().any(|node| !node.up) {
+                if props.view.scene.seated().any(|node| !node.up) {
                     <p class="notice" id="import-down">
                         { text!("Not all nodes are up, so items may be rejected. You can restart them under Cluster → Faults.") }
                     </p>
@@ -191,27 +195,14 @@ fn table_field(view: &View, table: &UseStateHandle<String>) -> Html {
 }
 
 /// Describes the items, and lists the rows that were skipped.
-fn looked_at(preview: &Preview, numbers: bool, is_known: bool) -> Html {
+fn looked_at(preview: &Preview, columns: &Columns, is_known: bool) -> Html {
     let items = grouped(preview.survey.items);
     let mut words =
         vec![text!("Items checked: {items}. Each item is imported as a quorum write.", items)];
-    let columns: Vec<_> = preview.survey.number_columns().into_iter().map(|it| it.name).collect();
     if preview.is_csv() && is_known {
         words.push(text!("Each column gets the type that it has in the table’s items.").to_owned());
-    } else if preview.is_csv() && (!numbers || columns.is_empty()) {
-        words.push(text!("Columns other than keys are imported as strings.").to_owned());
-    } else if preview.is_csv() {
-        words.push(text!("Imported as numbers: {columns}.", columns = columns.join(", ")));
     }
-    if numbers && !is_known {
-        words.extend(preview.survey.almost_numbers().map(|(column, cell)| {
-            text!(
-                "Column {column} is imported as strings, because “{cell}” is not a number.",
-                column,
-                cell
-            )
-        }));
-    }
+    words.extend(columns.hints.iter().cloned());
     words.extend(preview.skipped());
     html! {
         <>
@@ -220,26 +211,6 @@ fn looked_at(preview: &Preview, numbers: bool, is_known: bool) -> Html {
                 <p class="notice">{ text!("Part of the file cannot be read: {mistake}.", mistake) }</p>
             }
         </>
-    }
-}
-
-/// The first attributes of the first items.
-fn cells(preview: &Preview) -> Html {
-    let (names, rows) = preview.cells();
-    if rows.is_empty() {
-        return Html::default();
-    }
-    html! {
-        <table class="import-cells" id="import-cells" aria-label={text!("First items")}>
-            <thead>
-                <tr>{ for names.iter().map(|name| html! { <th scope="col">{ *name }</th> }) }</tr>
-            </thead>
-            <tbody>
-                { for rows.into_iter().map(|row| html! {
-                    <tr>{ for row.into_iter().map(|cell| html! { <td>{ cell }</td> }) }</tr>
-                }) }
-            </tbody>
-        </table>
     }
 }
 
@@ -266,10 +237,5 @@ fn key_choice(
 }
 
 fn described(key: &KeyAttribute) -> String {
-    let kind = match key.kind {
-        KeyKind::S => text!("string"),
-        KeyKind::N => text!("number"),
-        KeyKind::B => text!("binary"),
-    };
-    format!("{} ({kind})", key.name)
+    format!("{} ({})", key.name, type_name(key.kind))
 }

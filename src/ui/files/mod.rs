@@ -3,6 +3,7 @@
 mod drop_zone;
 mod export_dialog;
 mod folder;
+mod import_columns;
 mod import_dialog;
 mod import_form;
 pub mod script;

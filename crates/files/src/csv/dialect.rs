@@ -9,8 +9,9 @@
 //! ```
 //!
 //! DynamoDB's import takes six separators (API Reference, "CsvOptions"). The right one divides most
-//! rows into the same number of cells, at least two. A row above the header is narrower than the
-//! rest of the table, and at most half of its cells have a value, or it is a sentence.
+//! rows into at least two cells, and into no more than the header has: a row may leave out its last
+//! empty cells. A row above the header is narrower than the rest of the table, and at most half
+//! of its cells have a value, or it is a sentence.
 //!
 //! Caveats: a colon or a space is recognised only if it divides every row in the same way, because
 //! texts are full of them; one row may differ if the first column is named like a key.
@@ -74,6 +75,15 @@ struct Sample<'a> {
     rows: Vec<Vec<Cell<'a>>>,
 }
 
+/// How well a separator divides the rows. Greater is better.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Fit {
+    /// How many of a thousand rows fit the header.
+    fitting: usize,
+    /// How many of a thousand rows have the usual number of cells.
+    usual: usize,
+}
+
 impl<'a> Sample<'a> {
     fn of(head: &'a str, is_whole: bool, separator: char) -> Self {
         let (mut ends, mut rest, mut rows) = (RowEnds::default(), head, Vec::new());
@@ -92,11 +102,12 @@ impl<'a> Sample<'a> {
 
     /// Divides the rows by the separator that fits best. If none does, the file has one column.
     fn divided(head: &'a str, is_whole: bool) -> Self {
-        let mut best: Option<(usize, Self)> = None;
+        let mut best: Option<(Fit, Self)> = None;
         for separator in SEPARATORS {
             let sample = Self::of(head, is_whole, separator);
-            let fit = sample.fit();
-            if fit > best.as_ref().map_or(0, |(best, _)| *best) {
+            if let Some(fit) = sample.fit()
+                && best.as_ref().is_none_or(|(best, _)| fit > *best)
+            {
                 best = Some((fit, sample));
             }
         }
@@ -107,23 +118,38 @@ impl<'a> Sample<'a> {
             .unwrap_or_else(|| Self::of(head, is_whole, ','))
     }
 
-    /// Returns how many of a thousand rows have the usual number of cells; 0 if this cannot be the
-    /// separator.
-    fn fit(&self) -> usize {
+    /// Returns `None` if this cannot be the separator.
+    fn fit(&self) -> Option<Fit> {
         let count = |width: usize| self.rows.iter().filter(|row| row.len() == width).count();
         let widths = self.rows.iter().map(Vec::len).filter(|width| *width > 1);
-        let Some((usual, width)) = widths.map(|width| (count(width), width)).max() else {
-            return 0;
+        let (usual, width) = widths.map(|width| (count(width), width)).max()?;
+        let fitting = match self.separator {
+            ':' | ' ' => usual,
+            _ => usual.max(self.within_header()),
         };
-        let all = self.rows.len();
+        let (all, first) = (self.rows.len(), &self.rows[0]);
         let is_possible = match self.separator {
             ':' | ' ' if self.begins_with_key() => usual > 1 && usual + usize::from(all > 3) >= all,
             ':' | ' ' => usual == all && all > 1 && width > 2,
             // In a list of names such as "Doe, John", the commas are text.
-            ',' if self.rows[0].len() == 1 => 2 * usual >= all && !goes_on_after_spaces(&self.rows),
-            _ => 2 * usual >= all,
+            ',' if first.len() == 1 => 2 * fitting >= all && !goes_on_after_spaces(&self.rows),
+            // Most rows may have only their first cell.
+            _ => 2 * fitting >= all || fitting > 1 && first.len() >= width && !is_sentence(first),
         };
-        if is_possible { 1000 * usual / all } else { 0 }
+        is_possible.then_some(Fit { fitting: 1000 * fitting / all, usual: 1000 * usual / all })
+    }
+
+    /// Counts a header, and the rows below it that are divided into at most as many cells. The header
+    /// is the first row, or the widest one if it has only names.
+    fn within_header(&self) -> usize {
+        let from = |header: usize| {
+            let widths = 2..=self.rows[header].len();
+            self.rows[header..].iter().filter(|row| widths.contains(&row.len())).count()
+        };
+        let most = self.rows.iter().map(Vec::len).max();
+        let is_name = |cell: &Cell<'_>| is_filled(cell) && !is_number(cell);
+        let widest = self.rows.iter().take(MAX_ABOVE + 1).position(|row| Some(row.len()) == most);
+        from(0).max(widest.filter(|at| self.rows[*at].iter().all(is_name)).map_or(0, from))
     }
 
     fn begins_with_key(&self) -> bool {
@@ -163,10 +189,13 @@ fn is_filled(cell: &Cell<'_>) -> bool {
     !cell.text.trim().is_empty()
 }
 
+fn is_number(cell: &Cell<'_>) -> bool {
+    cell.text.trim().parse::<Number>().is_ok()
+}
+
 /// Whether the first row has data instead of names: it begins with a number, like all others, and
 /// has no name at all.
 fn is_data(rows: &[Vec<Cell<'_>>]) -> bool {
-    let is_number = |cell: &Cell<'_>| cell.text.trim().parse::<Number>().is_ok();
     let [first, others @ ..] = rows else { return false };
     let begins = |row: &Vec<Cell<'_>>| row.first().is_some_and(is_number);
     begins(first) && !others.is_empty() && others.iter().all(begins)
@@ -213,6 +242,24 @@ mod tests {
         // Without a separator that fits, the text is one column.
         assert_eq!(dialect("full name\nJohn Doe\nJane Roe\n"), (',', 0, true, false));
         assert_eq!(dialect("name\nDoe, John\nRoe, Jane\n"), ('\t', 0, true, false));
+    }
+
+    #[test]
+    fn rows_may_leave_out_their_last_cells() {
+        let table = "id,name,opened,moved,closed\n1,Mill,1990\n2,Forge,1991\n3,Kiln,1992,2001\n\
+                     4,Loft,1993,2004\n5,Yard,1994,2005,2020\n";
+        for separator in [',', ';', '\t', '|'] {
+            let table = table.replace(',', &separator.to_string());
+            assert_eq!(dialect(&table), (separator, 0, true, false));
+            assert_eq!(dialect(&format!("Works\n\n{table}")), (separator, 1, true, false));
+        }
+        for (text, separator) in [
+            ("id;x;y;z\na;1,5\nb;2,5;3\nc;3,5\nd;4,5;1;1\ne;1,5;2\n", ';'),
+            ("id,x;y;z\na,b;c\nd,e;f\n", ','),
+            ("id,note\n1\n2\n3,x\n4\n", ','),
+        ] {
+            assert_eq!(dialect(text), (separator, 0, true, false), "{text:?}");
+        }
     }
 
     #[test]

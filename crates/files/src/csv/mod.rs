@@ -5,6 +5,7 @@
 //! | `dialect` | recognises the separator and the header |
 //! | `rows` | the ends of rows, and their cells |
 //! | `number` | numbers with decimal commas and signs between thousands |
+//! | `number_column` | whether a column has numbers, or texts that look like numbers |
 //! | `console` | the types in the files of AWS's console |
 //! | `cells` | a whole file as texts |
 //! | here | the names and types of columns, items, and writing |
@@ -13,6 +14,7 @@ mod cells;
 mod console;
 mod dialect;
 mod number;
+mod number_column;
 mod rows;
 
 use base64::Engine as _;
@@ -22,6 +24,7 @@ pub use cells::{read_cells, write_cells};
 pub use console::document;
 pub use dialect::Dialect;
 pub use number::{decimal_of, is_ambiguous};
+pub use number_column::{ColumnFacts, NumberColumn, SameNumber, WhyText};
 pub use rows::{RowEnds, has_no_cells, line_end};
 
 use crate::options::ReadOptions;
@@ -36,6 +39,8 @@ const MAX_COLUMNS: usize = 10_000;
 pub struct Columns {
     dialect: Dialect,
     columns: Vec<Column>,
+    /// Whether each heading has a type, as in `length (N)`.
+    pub has_types: bool,
 }
 
 struct Column {
@@ -45,6 +50,27 @@ struct Column {
     stated: Option<&'static str>,
     has_documents: bool,
     use_of: Use,
+}
+
+impl Column {
+    fn new(
+        name: Box<str>,
+        stated: Option<&'static str>,
+        use_of: Use,
+        options: &ReadOptions,
+    ) -> Self {
+        let typed = options.typed.iter().find(|key| key.name == name);
+        let other = options.other_types.iter().find(|it| it.0 == name);
+        let stated = stated.or(other.and_then(|it| console::type_named(&it.1)));
+        let kind = match stated {
+            Some("N") => KeyKind::N,
+            Some("B") => KeyKind::B,
+            _ => typed.map_or(KeyKind::S, |key| key.kind),
+        };
+        let has_documents =
+            stated.is_none() && typed.is_none() && options.documents.contains(&name);
+        Self { name, kind, stated, has_documents, use_of }
+    }
 }
 
 /// The use of a column.
@@ -66,11 +92,11 @@ impl Columns {
     /// If two columns have the same name, or there are too many.
     pub fn read(header: &str, dialect: &Dialect, options: &ReadOptions) -> Result<Self> {
         let cells = cells(header, dialect.separator);
-        let mut columns = Self { dialect: *dialect, columns: Vec::new() };
         // A single heading such as `force (N)` has a unit.
         let has_types = cells
             .iter()
             .all(|it| it.text.trim().is_empty() || console::heading(&it.text).is_some());
+        let mut columns = Self { dialect: *dialect, columns: Vec::new(), has_types };
         for (at, cell) in cells.iter().enumerate() {
             let (name, stated) = console::heading(&cell.text).filter(|_| has_types).unzip();
             let name = name.unwrap_or(cell.text.trim());
@@ -94,7 +120,7 @@ impl Columns {
         dialect: &Dialect,
         options: &ReadOptions,
     ) -> Result<Self> {
-        let mut columns = Self { dialect: *dialect, columns: Vec::new() };
+        let mut columns = Self { dialect: *dialect, columns: Vec::new(), has_types: false };
         names.iter().try_for_each(|name| columns.add(name.trim(), None, Use::Named, options))?;
         if names.is_empty() {
             let all = cells(first, dialect.separator).len();
@@ -123,17 +149,7 @@ impl Columns {
                 "two columns are called {name:?}: rename one of them"
             )));
         }
-        let typed = options.typed.iter().find(|key| key.name == name);
-        let other = options.other_types.iter().find(|it| it.0 == name);
-        let stated = stated.or(other.and_then(|it| console::type_named(&it.1)));
-        let kind = match stated {
-            Some("N") => KeyKind::N,
-            Some("B") => KeyKind::B,
-            _ => typed.map_or(KeyKind::S, |key| key.kind),
-        };
-        let has_documents =
-            stated.is_none() && typed.is_none() && options.documents.contains(&name);
-        self.columns.push(Column { name, kind, stated, has_documents, use_of });
+        self.columns.push(Column::new(name, stated, use_of, options));
         Ok(())
     }
 
@@ -165,9 +181,14 @@ impl Columns {
         if has > 1 && cells.iter().all(is_empty) {
             return Ok((None, false));
         }
-        if has == 1 && needs > 1 || !cells.iter().skip(needs).all(is_empty) {
+        let is_undivided = has == 1 && needs > 1;
+        if is_undivided || !cells.iter().skip(needs).all(is_empty) {
+            let advice = match is_undivided {
+                true => ": if the others are empty, end the line with a separator",
+                false => "",
+            };
             return Err(Error::invalid(format!(
-                "the first line names {needs} columns, but the fields here are {has}"
+                "the first line names {needs} columns, but the fields here are {has}{advice}"
             )));
         }
         let mut attributes = Vec::new();
@@ -190,6 +211,21 @@ impl Columns {
         item.check_limits()?;
         Ok((Some(item), has < needs))
     }
+}
+
+/// Converts a cell that was read as a string, as a reader with these options would. Returns `None` if
+/// the item gets no such attribute.
+///
+/// # Errors
+/// If the cell is not of its column's type.
+pub fn typed_cell(
+    column: &str,
+    text: &str,
+    options: &ReadOptions,
+) -> Result<Option<AttributeValue>> {
+    let column = Column::new(column.into(), None, Use::Named, options);
+    let is_absent = column.kind != KeyKind::S && text.trim().is_empty();
+    (!is_absent).then(|| value(text, &column, options)).transpose()
 }
 
 fn value(text: &str, column: &Column, options: &ReadOptions) -> Result<AttributeValue> {

@@ -52,20 +52,18 @@ pub fn is_ambiguous(text: &str) -> bool {
 
 /// Parses a number with this decimal sign, and maybe with signs between its thousands.
 fn as_written(text: &str, decimal: Decimal) -> Option<Number> {
-    let (mark, group) = match decimal {
-        Decimal::Point => ('.', ','),
-        Decimal::Comma => (',', '.'),
-    };
+    let mark = decimal.mark();
     let (whole, fraction) = match text.split_once(mark) {
         Some((whole, fraction)) => (whole, Some(fraction)),
         None => (text, None),
     };
-    let divides = |c: char| c == group || matches!(c, ' ' | '\u{A0}' | '\u{202F}' | '\'' | '’');
-    let mut groups = whole.split(divides);
+    let mut groups = whole.split(|c| divides_thousands(c, decimal));
     let mut digits = groups.next()?.replace('\u{2212}', "-");
+    let first = digits.trim_start_matches(['-', '+']);
+    let may_go_on = (1..=3).contains(&first.len()) && first != "0";
     for group in groups {
         let is_thousand = group.len() == 3 && group.bytes().all(|byte| byte.is_ascii_digit());
-        if !is_thousand || digits.trim_start_matches(['-', '+']).is_empty() {
+        if !is_thousand || !may_go_on {
             return None;
         }
         digits += group;
@@ -75,6 +73,73 @@ fn as_written(text: &str, decimal: Decimal) -> Option<Number> {
         digits += fraction;
     }
     digits.parse().ok()
+}
+
+fn divides_thousands(sign: char, decimal: Decimal) -> bool {
+    sign != decimal.mark() && matches!(sign, '.' | ',' | ' ' | '\u{A0}' | '\u{202F}' | '\'' | '’')
+}
+
+/// Whether a number is written as [`Number`] prints it, but with this decimal sign.
+pub fn is_plain(number: &str, decimal: Decimal) -> bool {
+    let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
+    let unsigned = number.strip_prefix('-').unwrap_or(number);
+    let (whole, fraction) = unsigned.split_once(decimal.mark()).unzip();
+    let whole = whole.unwrap_or(unsigned);
+    is_digits(whole)
+        && (whole == "0" || !whole.starts_with('0'))
+        && fraction.is_none_or(|it| is_digits(it) && !it.ends_with('0'))
+        && number != "-0"
+}
+
+/// The way in which a number is written.
+#[derive(Clone, Copy)]
+pub struct Notation<'a> {
+    pub text: &'a str,
+    /// The decimal sign with which [`number`] reads it.
+    decimal: Decimal,
+}
+
+impl<'a> Notation<'a> {
+    pub fn of(text: &'a str, decimal: Option<Decimal>) -> Self {
+        let own = || text.contains(['.', ',']).then(|| decimal_of(text)).flatten();
+        Self { text, decimal: decimal.or_else(own).unwrap_or(Decimal::Point) }
+    }
+
+    pub fn has_exponent(self) -> bool {
+        self.text.contains(['e', 'E'])
+    }
+
+    /// Whether it has only digits around an E, like a code. Programs write `1e-05` or `1.2E13`, also
+    /// among numbers without an exponent.
+    pub fn has_bare_exponent(self) -> bool {
+        self.has_exponent() && self.text.bytes().all(|it| it.is_ascii_alphanumeric())
+    }
+
+    pub fn has_plus(self) -> bool {
+        self.text.starts_with('+')
+    }
+
+    /// Whether it is greater than zero, and has no plus sign.
+    pub fn is_unsigned(self) -> bool {
+        !self.text.starts_with(['+', '-', '\u{2212}'])
+            && self.text.contains(|it| matches!(it, '1'..='9'))
+    }
+
+    pub fn has_decimal(self, decimal: Decimal) -> bool {
+        self.decimal == decimal && self.text.contains(decimal.mark())
+    }
+
+    /// Whether it has signs between its thousands.
+    pub fn has_groups(self) -> bool {
+        self.text.contains(|sign| divides_thousands(sign, self.decimal))
+    }
+
+    /// Returns the number of digits before the decimal sign.
+    pub fn whole_digits(self) -> usize {
+        let whole =
+            self.text.chars().take_while(|it| ![self.decimal.mark(), 'e', 'E'].contains(it));
+        whole.filter(char::is_ascii_digit).count()
+    }
 }
 
 #[cfg(test)]
@@ -90,6 +155,8 @@ mod tests {
             ("1,5", Some("1.5"), None, Some("1.5")),
             ("1.234", Some("1.234"), Some("1.234"), Some("1234")),
             ("1,234", None, Some("1234"), Some("1.234")),
+            ("0,125", Some("0.125"), None, Some("0.125")),
+            ("1234.567", Some("1234.567"), Some("1234.567"), None),
             ("1.234,5", Some("1234.5"), None, Some("1234.5")),
             ("-1,234,567.5", Some("-1234567.5"), Some("-1234567.5"), None),
             (" 12\u{A0}345 ", Some("12345"), Some("12345"), Some("12345")),

@@ -19,6 +19,8 @@ pub struct About {
     pub above: u64,
     /// Whether the first column was left out, because it only counts the rows.
     pub has_index: bool,
+    /// Whether each heading of CSV has a type, as in `length (N)`.
+    pub has_types: bool,
     /// Rows without any value that were skipped.
     pub empty: u64,
     /// Rows that end before the last column.

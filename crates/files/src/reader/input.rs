@@ -1,6 +1,7 @@
 //! The text of a file that arrives in pieces, decompressed and decoded.
 
 use crate::encoding::{Decoder, Encoding};
+use crate::line_count::LineCount;
 use crate::signature::{HEAD, no_text};
 use crate::unpack::Packing;
 use ringscope_engine::base::{Error, Result};
@@ -36,24 +37,6 @@ pub struct Input {
     pub lines: LineCount,
 }
 
-/// The number of a line, from 1.
-#[derive(Clone, Copy)]
-pub struct LineCount {
-    pub line: u64,
-    /// Whether the last character was a carriage return. A line feed after it ends no other line.
-    is_after_return: bool,
-}
-
-impl LineCount {
-    fn pass(&mut self, text: &[u8]) {
-        for byte in text {
-            let is_second = *byte == b'\n' && self.is_after_return;
-            self.line += u64::from(matches!(byte, b'\n' | b'\r') && !is_second);
-            self.is_after_return = *byte == b'\r';
-        }
-    }
-}
-
 impl Default for Input {
     fn default() -> Self {
         Self {
@@ -70,7 +53,7 @@ impl Default for Input {
             text: Vec::new(),
             begun: 0,
             is_over: false,
-            lines: LineCount { line: 1, is_after_return: false },
+            lines: LineCount::default(),
         }
     }
 }

@@ -373,7 +373,17 @@ impl Reader {
         }
         let Ok(text) = std::str::from_utf8(bytes) else {
             let encoding = self.input.decoder.as_ref().map(Decoder::encoding).unwrap_or_default();
-            return refused(&format!("the line is not valid {encoding}"));
+            return match &mut self.rows {
+                Rows::Csv(csv) if csv.above > 0 => {
+                    csv.skip_above(&mut self.about);
+                    Ok(None)
+                }
+                // Otherwise the next row would be taken for the header.
+                Rows::Csv(Csv { columns: None, dialect, .. }) if dialect.has_header => {
+                    Err(fault(line, &format!("the header is not valid {encoding}")))
+                }
+                _ => refused(&format!("the line is not valid {encoding}")),
+            };
         };
         let text = text.trim_end_matches(['\n', '\r']);
         let around = match (&part.what, &mut self.rows) {
@@ -438,6 +448,11 @@ const STRAY_QUOTE: &str = "a double quote opens a cell here, and does not close 
      quotes, and write each quote in it twice";
 
 impl Csv {
+    fn skip_above(&mut self, about: &mut About) {
+        self.above -= 1;
+        about.above += 1;
+    }
+
     /// Reads a row that is not empty. Rows above the header, and the header, have no item.
     fn item(
         &mut self,
@@ -447,8 +462,7 @@ impl Csv {
         about: &mut About,
     ) -> Result<Result<Option<Item>>> {
         if self.above > 0 {
-            self.above -= 1;
-            about.above += 1;
+            self.skip_above(about);
             return Ok(Ok(None));
         }
         let columns = match &mut self.columns {
@@ -464,6 +478,7 @@ impl Csv {
                     *header = self.dialect.has_header.then_some(line);
                     *names = columns.names().map(Box::from).collect();
                 }
+                about.has_types = columns.has_types;
                 let columns = self.columns.insert(columns);
                 if self.dialect.has_header {
                     return Ok(Ok(None));

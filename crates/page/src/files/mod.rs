@@ -1,4 +1,5 @@
 //! Imported files: previews of tables, and recordings of a server.
 
+pub mod columns;
 pub mod preview;
 pub mod recording;

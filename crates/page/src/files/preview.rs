@@ -1,12 +1,11 @@
 //! The preview of the items of imported files.
 
 use crate::text;
-use ringscope_engine::base::{Error, Result, named};
-use ringscope_engine::data::{KeyAttribute, KeyKind, TableSchema};
-use ringscope_engine::sim::World;
+use ringscope_engine::base::named;
+use ringscope_engine::data::{KeyAttribute, KeyKind};
 use ringscope_files::{
-    About, Decimal, Encoding, Format, Guess, Header, Layout, Proposal, ReadOptions, StoredTypes,
-    Survey, newest_items, separator, separator_name,
+    About, ColumnFacts, Decimal, Encoding, Format, Guess, Header, Layout, Proposal, ReadOptions,
+    Survey, separator, separator_name,
 };
 
 /// The file name endings for the file dialog.
@@ -19,14 +18,18 @@ pub struct Preview {
     /// The recognised format of each file.
     pub abouts: Vec<About>,
     pub proposal: Proposal,
+    pub columns: Vec<ColumnFacts>,
 }
 
-/// Number of attributes in the preview.
-const MAX_SHOWN: usize = 6;
-
 impl Preview {
-    pub fn of(survey: Survey, abouts: Vec<About>) -> Self {
-        Self { proposal: survey.proposal(), survey, abouts }
+    /// `given` are the options with which the files were read.
+    pub fn of(survey: Survey, abouts: Vec<About>, given: &ReadOptions) -> Self {
+        Self { proposal: survey.proposal(), columns: survey.columns(given), survey, abouts }
+    }
+
+    /// The columns of CSV that are proposed as numbers.
+    pub fn numbers(&self) -> Vec<Box<str>> {
+        ColumnFacts::numbers(&self.columns)
     }
 
     /// Whether the items are from CSV, whose reading the user can correct.
@@ -78,90 +81,30 @@ impl Preview {
         skipped
     }
 
-    /// A sentence for each encoding that is a guess.
-    pub fn guesses(&self) -> Vec<String> {
-        let mut guesses: Vec<&Guess> = self.abouts.iter().flat_map(|about| &about.guess).collect();
-        guesses.dedup_by_key(|guess| guess.encoding);
-        guesses.into_iter().map(about_guess).collect()
-    }
-
-    /// The names of the first attributes, and their values in the first items.
-    pub fn cells(&self) -> (Vec<&str>, Vec<Vec<String>>) {
-        let columns = match self.abouts.first().map(|about| &about.layout) {
-            Some(Layout::Csv { columns, .. }) => columns.iter().map(|name| &**name).collect(),
-            _ => Vec::new(),
+    /// A notice for each encoding that is a guess. `names` are the names of the files.
+    pub fn guesses(&self, names: &[&str]) -> Vec<String> {
+        let all = names.iter().zip(&self.abouts);
+        let mut guesses =
+            Vec::from_iter(all.filter_map(|(name, it)| Some((name, it.guess.as_ref()?))));
+        guesses.dedup_by_key(|(_, guess)| guess.encoding);
+        let notice = |(name, guess)| {
+            text!(
+                "{name}: {guess} If that is wrong, choose another encoding. For example, UTF-8 reads the other lines if they are valid.",
+                name,
+                guess = about_guess(guess)
+            )
         };
-        let in_items =
-            self.survey.preview.iter().flat_map(|item| item.iter().map(|(name, _)| name));
-        let mut names: Vec<&str> = Vec::new();
-        for name in columns.into_iter().chain(in_items) {
-            if names.len() < MAX_SHOWN && !names.contains(&name) {
-                names.push(name);
-            }
-        }
-        let value = |item: &ringscope_engine::data::Item, name: &&str| {
-            item.get(name).map_or_else(String::new, |value| match value {
-                ringscope_engine::data::AttributeValue::S(text) => text.to_string(),
-                value => value.to_json(),
-            })
-        };
-        let rows = self.survey.preview.iter();
-        let rows = rows.map(|item| names.iter().map(|name| value(item, name)).collect()).collect();
-        (names, rows)
-    }
-
-    /// Completes the settings with which the files are imported into a table of this cluster.
-    ///
-    /// # Errors
-    /// If a number has two meanings, and the reader has not chosen the decimal sign.
-    pub fn options(
-        &self,
-        given: &ReadOptions,
-        table: (&TableSchema, &World),
-        numbers: bool,
-    ) -> Result<ReadOptions> {
-        let options = self.completed(given, table, numbers);
-        match self.survey.unclear_number(&options) {
-            None => Ok(options),
-            Some(cell) => Err(Error::invalid(text!(
-                "The comma in “{cell}” can be a decimal sign, or separate thousands. Choose the decimal sign under “Correct how the file is read”.",
-                cell
-            ))),
-        }
-    }
-
-    /// Returns a warning for each column that has a text where an existing table has numbers.
-    pub fn misfits(&self, table: (&TableSchema, &World)) -> Vec<String> {
-        let typed = self.completed(&ReadOptions::default(), table, false).typed;
-        let warning = |column: &str| {
-            let cell = self.survey.first_text_in(column)?;
-            Some(text!(
-                "The table has numbers in {column}, so rows with a text such as “{cell}” there will be rejected.",
-                column,
-                cell
-            ))
-        };
-        typed.iter().filter(|it| it.kind == KeyKind::N).filter_map(|it| warning(&it.name)).collect()
-    }
-
-    fn completed(
-        &self,
-        given: &ReadOptions,
-        (schema, world): (&TableSchema, &World),
-        numbers: bool,
-    ) -> ReadOptions {
-        let mut options = given.clone();
-        let stored = StoredTypes::of(newest_items(world, &schema.name).iter().map(|it| &**it));
-        self.survey.complete(&mut options, (schema, &stored), numbers);
-        options
+        guesses.into_iter().map(notice).collect()
     }
 
     /// Returns a proposed key, as a number if its column has only numbers. As a string, 10 would come before 9.
     pub fn proposed_key(&self, at: usize) -> Option<&KeyAttribute> {
         let candidates = &self.proposal.candidates;
-        let (proposed, numbers) = (candidates.get(at)?, self.survey.number_columns());
-        let as_number =
-            candidates.iter().find(|it| it.name == proposed.name && numbers.contains(it));
+        let proposed = candidates.get(at)?;
+        let is_number = self.numbers().contains(&proposed.name);
+        let as_number = candidates
+            .iter()
+            .find(|it| is_number && it.name == proposed.name && it.kind == KeyKind::N);
         as_number.or(Some(proposed))
     }
 }
@@ -282,8 +225,13 @@ impl Correction {
 }
 
 pub fn about_guess(guess: &Guess) -> String {
-    let Guess { encoding, value } = guess;
-    text!("The encoding {encoding} is a guess, which gives “{value}”.", encoding, value)
+    let Guess { encoding, value, line } = guess;
+    text!(
+        "Line {line} is not UTF-8, so the encoding {encoding} is a guess, which gives “{value}”.",
+        line,
+        encoding,
+        value
+    )
 }
 
 /// Translates the name of a separator.
@@ -299,12 +247,11 @@ fn sign_name(name: &str) -> &'static str {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::*;
-    use ringscope_engine::data::{KeyAttribute, KeyKind, Resolution, TableName};
     use ringscope_files::Reader;
 
-    fn preview(file: &[u8], options: &ReadOptions) -> Preview {
+    pub fn preview(file: &[u8], options: &ReadOptions) -> Preview {
         let (mut reader, mut survey) = (Reader::with(options.clone()), Survey::default());
         reader.feed(file);
         reader.end();
@@ -312,7 +259,7 @@ mod tests {
             let batch = reader.batch();
             survey.add(reader.about(), &batch.rows);
             if batch.is_last {
-                return Preview::of(survey, vec![reader.about().clone()]);
+                return Preview::of(survey, vec![reader.about().clone()], options);
             }
         }
     }
@@ -322,12 +269,16 @@ mod tests {
         let file = b"Prices\n\nid;caf\xE9;price\na;x;1,5\nb;y;2,25\n;;\nc\n";
         let mut options = ReadOptions::default();
         let found = preview(file, &options);
-        let (names, rows) = found.cells();
+        let names = |it: &Preview| Vec::from_iter(it.columns.iter().map(|it| it.name.to_string()));
+        assert_eq!(names(&found), ["café", "id", "price"]);
         assert_eq!(
-            (names, &rows[0]),
-            (vec!["id", "café", "price"], &vec!["a".into(), "x".into(), "1,5".into()])
+            found.guesses(&["a.csv"]),
+            [
+                "a.csv: Line 3 is not UTF-8, so the encoding windows-1252 is a guess, which gives “café”. \
+              If that is wrong, choose another encoding. For example, UTF-8 reads the other lines if \
+              they are valid."
+            ]
         );
-        assert_eq!(found.guesses(), ["The encoding windows-1252 is a guess, which gives “café”."]);
         assert!(ENCODINGS.split(' ').all(|it| it.parse::<Encoding>().unwrap().to_string() == it));
         assert_eq!(
             found.skipped(),
@@ -359,28 +310,9 @@ mod tests {
             assert_eq!(correction.chosen(&options), value);
             assert_eq!(first(&options, correction), "as recognised");
         }
-        assert_eq!(preview(file, &options).cells().0, ["Prices"]);
+        assert_eq!(names(&preview(file, &options)), ["Prices"]);
         Correction::ALL.into_iter().for_each(|correction| correction.apply("", &mut options));
         assert_eq!(options, ReadOptions::default());
-    }
-
-    #[test]
-    fn numbers_are_imported_as_numbers_if_the_user_wishes() {
-        let found = preview(b"id;n;x\n7;1,5;a\n", &ReadOptions::default());
-        let key = KeyAttribute::new("id", KeyKind::S);
-        let name = TableName::new("T").expect("a letter");
-        let schema = TableSchema::new(name, key, None, Resolution::default());
-        let typed = |numbers: bool| {
-            let world = World::new(Default::default()).unwrap();
-            let options =
-                found.options(&ReadOptions::default(), (&schema, &world), numbers).unwrap();
-            assert_eq!(options.decimal, Some(Decimal::Comma));
-            options.typed.iter().map(ToString::to_string).collect::<Vec<_>>()
-        };
-        assert_eq!(
-            (typed(false), typed(true)),
-            (vec!["id".into()], vec!["id".into(), "n:N".into()])
-        );
     }
 
     #[test]

@@ -30,6 +30,7 @@ use crate::ui::driver::{Access, Feature};
 use crate::ui::platform;
 pub use export::Exporting;
 pub use opening::{Chosen, Looking};
+use ringscope_page::files::columns::Columns;
 use ringscope_page::item_loader::{Loader, Refusal};
 use ringscope_page::text;
 pub use source::{Rows, open_rows};
@@ -72,8 +73,8 @@ pub struct Choice {
     pub sort: Option<KeyAttribute>,
     /// Whether the import stops at the first item that is refused.
     pub stops: bool,
-    /// Whether CSV columns that have only numbers become numbers.
-    pub numbers: bool,
+    /// The columns with their types, as the preview shows them.
+    pub columns: Rc<Columns>,
     /// Whether `""` in CSV is an empty string.
     pub keeps_empty_strings: bool,
 }
@@ -132,11 +133,7 @@ impl Files {
         }
         let Some(chosen) = files.chosen.clone() else { return Ok(()) };
         let schema = self.schema_for(choice)?;
-        let options = chosen.preview.options(
-            &chosen.options,
-            (&schema, self.driver.session().world()),
-            choice.numbers,
-        )?;
+        let options = choice.columns.options()?;
         files.count += 1;
         let number = files.count;
         let given = Rc::clone(&chosen.files);

@@ -382,7 +382,7 @@ impl Files {
                 }
                 if !time_left() {
                     if !self.is_looking(number) {
-                        return Ok(Preview::of(survey, abouts));
+                        return Ok(Preview::of(survey, abouts, options));
                     }
                     self.has_read(read_before + from);
                     platform::breathe().await;
@@ -392,7 +392,7 @@ impl Files {
             read_before += file.size();
             abouts.push(reader.about().clone());
         }
-        Ok(Preview::of(survey, abouts))
+        Ok(Preview::of(survey, abouts, options))
     }
 
     /// Shows that files are being read. Returns the number by which [`Files::is_looking`] knows

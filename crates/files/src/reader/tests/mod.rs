@@ -306,6 +306,14 @@ fn invalid_utf8_costs_only_its_line() {
 }
 
 #[test]
+fn an_invalid_title_or_header_does_not_make_a_row_the_header() {
+    let found = rows(b"\xEF\xBB\xBFAda\x92s list\nid,x\na,b\n");
+    assert_eq!(found, [(3, r#"{"id":"a","x":"b"}"#.to_owned())]);
+    let error = read(b"\xEF\xBB\xBFid,caf\xE9\na,b\nc,d\n").expect_err("no header");
+    assert_eq!(error.message, "line 1: the header is not valid UTF-8");
+}
+
+#[test]
 fn hostile_rows_are_refused_one_by_one() {
     let long = format!("{{\"id\":\"{}\"}}", "x".repeat(LONGEST_ROW + (1 << 20)));
     let big = format!("{{\"id\":\"{}\"}}", "x".repeat(410_000));
