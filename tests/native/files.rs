@@ -167,6 +167,9 @@ fn the_format_of_a_csv_file_can_be_given() {
         complaint.contains("1234 with a decimal point, and 1.234 with a decimal comma"),
         "{complaint}"
     );
+    let (_, _, complaint) =
+        folder.file("p.csv", "id;n\na;1.990\n").run(&["import", "p.csv", "--numbers"]);
+    assert!(complaint.contains("point separates thousands, pass --decimal comma"), "{complaint}");
     let lines = folder.imported("n.csv", text, &["--key", "id", "--empty-strings"]);
     assert!(lines[1].ends_with(r#""x":{"S":""}}'"#), "{lines:?}");
 }

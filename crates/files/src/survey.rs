@@ -5,7 +5,7 @@ use crate::csv::{ColumnFacts, NumberColumn, SameNumber, document};
 use crate::fixed_types::FixedTypes;
 use crate::options::{Decimal, Format, ReadOptions};
 use crate::propose::{KeySearch, Proposal};
-use crate::reader::{About, Row};
+use crate::reader::{About, Layout, Row};
 use ringscope_engine::data::{AttributeValue, Item, KeyAttribute, KeyKind};
 
 /// Number of items in the preview.
@@ -29,6 +29,7 @@ pub struct Survey {
     /// The keys of deleted items. They decide if the files have no other items.
     deleted_keys: KeySearch,
     is_csv: bool,
+    has_semicolons: bool,
     /// The columns of CSV, sorted by name.
     columns: Vec<Column>,
     /// Numbers that are written with a point, and with a comma.
@@ -58,6 +59,7 @@ impl Survey {
             self.is_csv = about.layout.format() == Format::Csv;
             self.search = KeySearch::new(self.is_csv);
         }
+        self.has_semicolons |= matches!(about.layout, Layout::Csv { separator: ';', .. });
         self.search.know(&about.keys);
         for row in rows {
             let item = match &row.item {
@@ -187,6 +189,15 @@ impl Survey {
             .iter()
             .filter(|it| options.decimal.is_none() && options.is_number(&it.name));
         columns.find_map(|it| it.cells.unclear.as_deref())
+    }
+
+    /// Returns a cell such as `1.990` that these completed options read with a decimal point, although the
+    /// file has semicolons. Spreadsheets write those in countries where a point separates thousands.
+    pub fn doubtful_point(&self, options: &ReadOptions) -> Option<&str> {
+        let is_in_doubt = self.has_semicolons && options.decimal.is_none();
+        let mut columns =
+            self.columns.iter().filter(|it| is_in_doubt && options.is_number(&it.name));
+        columns.find_map(|it| it.cells.unclear_point.as_deref())
     }
 
     /// Returns two cells of a column of CSV that these completed options turn into the same number.

@@ -22,6 +22,11 @@ pub fn choose_types(
             );
         }
     }
+    if let Some(cell) = survey.doubtful_point(options) {
+        notice!(
+            "{cell:?} is read with a decimal point. If the point separates thousands, pass --decimal comma"
+        );
+    }
     if let Some(attribute) = &fixed.expiry
         && let Some(cell) = survey.first_text_in(attribute)
     {

@@ -76,6 +76,8 @@ pub struct NumberColumn {
     pub first_text: Option<Box<str>>,
     /// The first number whose comma can be a decimal sign, or separate thousands.
     pub unclear: Option<Box<str>>,
+    /// The first number whose point can be a decimal sign, or separate thousands.
+    pub unclear_point: Option<Box<str>>,
     /// The numbers and codes, one per line. They are compared at the end, when the decimal sign is known.
     cells: String,
 }
@@ -101,6 +103,9 @@ impl NumberColumn {
         self.numbers += 1;
         if decimal.is_none() && cell.contains(',') {
             self.unclear.get_or_insert_with(|| cell.into());
+        }
+        if decimal.is_none() && cell.contains('.') {
+            self.unclear_point.get_or_insert_with(|| cell.into());
         }
         decimal
     }

@@ -19,7 +19,7 @@ pub struct Columns {
     pub shown: Vec<Column>,
     /// Sentences about the columns that look numeric, but are strings.
     pub hints: Vec<String>,
-    /// Sentences about the values that a column of numbers rejects, or makes equal.
+    /// Sentences about the values that a column of numbers rejects, makes equal, or may misread.
     pub warnings: Vec<String>,
     options: ReadOptions,
     /// A cell such as `1,234`, if the decimal sign is unknown.
@@ -70,10 +70,19 @@ impl Columns {
         };
         let is_open = |it: &&ColumnFacts| !fixed.decides(&it.name) && !options.is_number(&it.name);
         let of_numbers = preview.columns.iter().filter(|it| options.is_number(&it.name));
+        let point = survey.doubtful_point(&options).map(|cell| {
+            text!(
+                "“{cell}” is read with a decimal point. If the point separates thousands, choose the decimal sign under “Correct how the file is read”.",
+                cell
+            )
+        });
         Self {
             shown: names(preview).into_iter().map(column).collect(),
             hints: preview.columns.iter().filter(is_open).filter_map(hint).collect(),
-            warnings: of_numbers.filter_map(|it| warning(it, preview, &options)).collect(),
+            warnings: of_numbers
+                .filter_map(|it| warning(it, preview, &options))
+                .chain(point)
+                .collect(),
             unclear: survey.unclear_number(&options).map(Box::from),
             options,
         }
@@ -280,6 +289,18 @@ mod tests {
         assert_eq!(columns(b"a,b,c,d,e,f,g,h\nx,2,3,4,5,6,7,8\n", &none, None).shown.len(), 8);
         let json = columns(br#"{"id":"4.10","n":1}"#, &none, None);
         assert_eq!(shown(&json), [(OfValues, "4.10".into()), (OfValues, "1".into())]);
+    }
+
+    #[test]
+    fn a_point_that_may_separate_thousands_is_announced() {
+        let warnings = |file: &[u8]| columns(file, &keyed_by("id", KeyKind::S), None).warnings;
+        assert!(
+            warnings(b"id;n\na;1.990\n")[0].starts_with("“1.990” is read with a decimal point")
+        );
+        for clear in [&b"id,n\na,1.990\n"[..], b"id;n\na;1.990\nb;2.5\n", b"id;n\na;1.990\nb;2,5\n"]
+        {
+            assert_eq!(warnings(clear), [""; 0]);
+        }
     }
 
     #[test]
