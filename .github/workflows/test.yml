@@ -37,12 +37,12 @@ jobs:
       CARGO_TARGET_DIR: /var/cache/ringscope/target
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: git config --global --add safe.directory "$PWD"
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: |
             /var/cache/ringscope
@@ -61,12 +61,12 @@ jobs:
       RUSTUP_TOOLCHAIN: "1.100"
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: |
             target
@@ -78,5 +78,5 @@ jobs:
   workflows:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: docker://rhysd/actionlint:1.7.12
