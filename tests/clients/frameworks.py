@@ -54,7 +54,7 @@ def shake(*arguments, **options):
 
 @pytest.mark.parametrize(
     ("package", "framework"),
-    [("jest@29.7.0", JEST), ("jest@30", JEST), ("vitest@1.6.1", VITEST), ("vitest@4", VITEST)],
+    [("jest@29.7.0", JEST), ("jest@30", JEST), ("vitest@1.6.1", VITEST), ("vitest@5", VITEST)],
     ids=lambda value: value if isinstance(value, str) else "",
 )
 def test_a_failure_is_repeated_with_its_test_or_its_file(package, framework, tmp_path, monkeypatch):
@@ -96,7 +96,7 @@ it.extend?.({ cleaned })("tears down", ({ cleaned }) => {});
     ("package", "head", "ending", "command"),
     [
         ("jest@30", *JEST),
-        ("vitest@4", *VITEST[:2], [*VITEST[2], "--retry=2"]),
+        ("vitest@5", *VITEST[:2], [*VITEST[2], "--retry=2"]),
         ("mocha@11", *JEST[:2], ["mocha", "--retries=2", "--timeout=0", "a.test.js"]),
     ],
 )

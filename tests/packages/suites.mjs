@@ -126,7 +126,7 @@ const FRAMEWORKS = {
 
 for (const [name, [ending, source, passed]] of Object.entries(FRAMEWORKS)) {
   test(`${name} runs two files by startServer: with one worker, with two, and under shake`, () => {
-    if (name === "vitest") run("npm", "install", "--no-audit", "@aws-sdk/client-dynamodb@3.1189.0", "vitest@4", "jest@30");
+    if (name === "vitest") run("npm", "install", "--no-audit", "@aws-sdk/client-dynamodb@3.1189.0", "vitest@5", "jest@30");
     const files = ["one", "two"].map((file) => `${name}-${file}.test.${ending}`);
     files.forEach((file) => writeFileSync(join(cwd, file), source));
     const command = (workers) =>
