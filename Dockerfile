@@ -2,6 +2,9 @@
 
 FROM rust:1.100-slim-trixie AS build
 RUN rustup target add wasm32-unknown-unknown
+# Build and Code are made from npm's packages. If npm does not start, cargo builds the page without them.
+COPY --from=node:26-trixie-slim /usr/local /usr/local
+RUN npm --version
 WORKDIR /source
 COPY . .
 RUN cargo install --locked --path . --profile dist --features page --root /installed

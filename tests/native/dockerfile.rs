@@ -8,6 +8,7 @@ use std::process::{Command, Stdio};
 const DOCKERFILE: &str = include_str!("../../Dockerfile");
 const IGNORED: &str = include_str!("../../.dockerignore");
 const MANIFEST: &str = include_str!("../../Cargo.toml");
+const PACKAGE: &str = include_str!("../../package.json");
 const PROGRAM: &str = env!("CARGO_BIN_EXE_ringscope");
 
 fn instructions() -> impl Iterator<Item = &'static str> {
@@ -37,10 +38,14 @@ fn each_line_fits_the_repository_and_the_other_lines() {
     let (debian, stage) = debian.split_once(" AS ").expect("the stage has a name");
     let target = next("RUN rustup target add ");
     assert!(include_str!("../../build.rs").contains(&format!("TARGET: &str = \"{target}\"")));
+    let node = PACKAGE.split_once(r#""node": ">="#).and_then(|(_, rest)| rest.split('"').next());
+    let image = format!("node:{}-{debian}-slim", node.expect("package.json names Node's version"));
+    assert_eq!(next("COPY --from="), format!("{image} /usr/local /usr/local"));
+    assert_eq!(next("RUN "), "npm --version");
     assert_ne!(next("WORKDIR /"), "");
     assert_eq!(next("COPY "), ". .");
-    let sources =
-        "Cargo.toml Cargo.lock build.rs benches crates examples index.html lessons src www xtask";
+    let sources = "Cargo.toml Cargo.lock build.rs benches crates docs examples index.html lessons \
+                   package.json package-lock.json src www xtask";
     for source in sources.split(' ') {
         assert!(is_in_context(source), "{source}");
     }

@@ -27,6 +27,9 @@ test("the image serves DynamoDB's API and the page at a published port, not as r
   const { TableNames } = await new DynamoDBClient(settings(endpoint)).send(new ListTablesCommand());
   assert.deepEqual(TableNames, ["Notes"]);
   assert.match(await (await fetch(`${endpoint}/ringscope/`)).text(), /<meta name="ringscope-live"/);
+  for (const file of ["judge/worker.js", "sdk/code.js"]) {
+    assert.equal((await fetch(`${endpoint}/ringscope/${file}`)).status, 200, `Build and Code need ${file}`);
+  }
   // `docker run` passes the signal on, and returns the container's exit code.
   assert.equal(await server.end(), 0);
 });
