@@ -43,6 +43,11 @@ export class QuickJs {
         new DataView(this.memory.buffer).setBigUint64(result, BigInt(host.clockMs()) * 1_000_000n, true);
         return 0;
       },
+      // The interpreter's seeds are fixed, so that a program runs alike each time. guest.js has a program's random numbers.
+      random_get: (start, length) => {
+        this.#bytes().fill(1, start, start + length);
+        return 0;
+      },
     };
     /** @type {WebAssembly.Imports} */
     const imports = {};
