@@ -1,9 +1,51 @@
-// ESLint's recommended rules, for `cargo xtask test --only lint`. Files that are older than this check are exempt:
+// ESLint's recommended rules, for `cargo xtask test --only lint`. Files that are older than these rules are exempt:
 // tests are listed here, and the others under `exclude` in tsconfig.lint.json. Add no file to either list.
+//
+// All scripts and style sheets of the page must also work in the browsers of www/browsers.json.
 
+import css from "@eslint/css";
 import js from "@eslint/js";
+import { getCompatibleVersions } from "baseline-browser-mapping";
+import baseline from "eslint-plugin-baseline-js";
 import globals from "globals";
 import types from "./tsconfig.lint.json" with { type: "json" };
+import browsers from "./www/browsers.json" with { type: "json" };
+
+/**
+ * Whether our oldest browsers have all features of a year's Baseline (https://web.dev/baseline).
+ * @param {number} targetYear
+ */
+const hasBaseline = (targetYear) =>
+  Object.entries(browsers).every(([name, version]) =>
+    getCompatibleVersions({ targetYear, suppressWarnings: true }).some(
+      (it) => it.browser === name.toLowerCase() && it.version.localeCompare(version, "en", { numeric: true }) <= 0,
+    ),
+  );
+
+let year = new Date().getFullYear() - 1;
+while (!hasBaseline(year)) year -= 1;
+
+/** CSS that is not in that Baseline. Add only what our oldest browsers have, or what the page works without. */
+const BEYOND_BASELINE = {
+  // They have these, except that an iPhone has no full screen.
+  allowFunctions: ["fit-content", "round"],
+  allowSelectors: ["fullscreen"],
+  // A browser that ignores these shows all content, and all controls work.
+  allowProperties: [
+    "accent-color",
+    "content-visibility",
+    "field-sizing",
+    "forced-color-adjust",
+    "overflow-anchor",
+    "print-color-adjust",
+    "resize",
+    "scrollbar-gutter",
+    "scrollbar-width",
+    "text-wrap",
+    "user-select",
+  ],
+  allowPropertyValues: { "align-content": ["safe"], "align-items": ["safe"], "break-after": ["avoid"] },
+};
 
 const EXEMPT_TESTS = [
   "tests/clients/dynalite.test.mjs",
@@ -66,9 +108,21 @@ const EXEMPT_TESTS = [
 const BUILD_API = ["ask", "atLeast", "crypto", "disk", "me", "nodes", "now", "replicas", "ring", "sleep", "structuredClone"];
 
 export default [
-  { ignores: [...types.exclude.filter((path) => path !== "tests"), ...EXEMPT_TESTS] },
-  js.configs.recommended,
-  { files: ["www/**", "src/**", "crates/**"], languageOptions: { globals: globals.browser } },
+  { ignores: ["**/target", "dist", "**/*.d.ts", ...EXEMPT_TESTS] },
+  { ...js.configs.recommended, files: ["**/*.{js,mjs,cjs}"], ignores: types.exclude.filter((path) => path !== "tests") },
+  { plugins: { "baseline-js": baseline, css } },
+  {
+    files: ["{www,crates}/**/*.js"],
+    rules: {
+      "baseline-js/use-baseline": [
+        "error",
+        // Top-level await fails in Safari only in a module that several others import.
+        { available: year, includeWebApis: { preset: "auto" }, includeJsBuiltins: { preset: "auto" }, ignoreFeatures: ["top-level-await"] },
+      ],
+    },
+  },
+  { files: ["www/**/*.css"], language: "css/css", rules: { "css/use-baseline": ["error", { available: year, ...BEYOND_BASELINE }] } },
+  { files: ["{www,src,crates}/**/*.js"], languageOptions: { globals: globals.browser } },
   { files: ["xtask/**"], languageOptions: { globals: globals.nodeBuiltin } },
   { files: ["packages/npm/**", "src/cli/shake/hooks/**"], languageOptions: { globals: globals.node } },
   // Programs for Build are scripts with its API.

@@ -6,12 +6,13 @@
   const translated = document.documentElement.loadingWords ?? {};
   const isSingleFile = () => "oneFile" in document.documentElement.dataset;
 
-  // The newest features that the page needs, and the first browsers that have them all: see docs/hosting.md.
-  const isTooOld =
-    !CSS.supports("selector(:has(a))") ||
-    !CSS.supports("color", "color-mix(in srgb, red, blue)") ||
-    (isSingleFile() && typeof DecompressionStream !== "function");
-  const browsers = `Chrome 111, Edge 111, Firefox 121 ${translated.or ?? "or"} Safari ${isSingleFile() ? "16.4" : "16.2"}`;
+  // For each browser of www/browsers.json, a feature that is new in its oldest version: Chrome and Edge, Firefox, Safari.
+  const NEWEST = ["(width: round(1px, 1px))", "selector(:has(a))", "(transition-timing-function: linear(0, 1))"];
+  const isTooOld = !NEWEST.every((feature) => CSS.supports(feature));
+  // The build replaces this name: see xtask/src/oldest_browsers.rs.
+  const names = OLDEST_BROWSERS;
+  const last = names.pop();
+  const browsers = `${names.join(", ")} ${translated.or ?? "or"} ${last}`;
   const tooOld = (translated.tooOld ?? "This browser is too old for Ringscope, which needs at least {browsers}.").replace("{browsers}", browsers);
 
   // The engine may start all the same, with a wrong layout. So the notice is outside of what the engine replaces.

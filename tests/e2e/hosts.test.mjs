@@ -478,11 +478,15 @@ test("a browser that is too old is told which versions work", async () => {
   assert.equal(await page.locator(".too-old").count(), 0);
   await page.addInitScript(() => {
     const supports = CSS.supports;
-    CSS.supports = (...query) => !query[0].includes(":has(") && supports(...query);
+    CSS.supports = (...query) => !query.join().includes(sessionStorage.missing) && supports(...query);
   });
-  await page.reload();
-  await ready(page);
-  assert.equal(await page.locator(".too-old").textContent(), `This browser is too old for Ringscope, which needs at least ${browsers}.`);
+  // What Chrome 124, Firefox 120 and Safari 17.1 lack.
+  for (const missing of ["round(", ":has(", "linear("]) {
+    await page.evaluate((missing) => (sessionStorage.missing = missing), missing);
+    await page.reload();
+    await ready(page);
+    assert.deepEqual(await page.locator(".too-old").allTextContents(), [`This browser is too old for Ringscope, which needs at least ${browsers}.`]);
+  }
   await page.goto(`${site.address}?lang=de`);
   assert.match(await page.locator(".too-old").textContent(), /zu alt.*Firefox \d+ oder Safari/);
 });

@@ -13,7 +13,7 @@ const SEEN = 0.45;
 /** Resolves when the figures so far have been drawn. @type {Promise<unknown>} */
 let farFigures = new Promise((resolve) => (document.readyState === "complete" ? resolve(undefined) : addEventListener("load", resolve)));
 
-/** Safari has no `requestIdleCallback`. */
+// eslint-disable-next-line baseline-js/use-baseline -- Safari has no `requestIdleCallback`, and gets a timer.
 const whenIdle = () => new Promise((resolve) => (typeof requestIdleCallback === "function" ? requestIdleCallback(resolve, { timeout: 500 }) : setTimeout(resolve, 50)));
 
 class RingFigure extends HTMLElement {

@@ -21,6 +21,7 @@ mod e2e;
 mod hosts;
 mod include;
 mod manual;
+mod oldest_browsers;
 mod package;
 mod page;
 mod play;

@@ -4,6 +4,7 @@
 //! clone on the same machine need not install them again. Commands get that folder at the front of
 //! their `PATH`; nothing is written to a shell profile.
 
+use crate::oldest_browsers;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 use std::env;
@@ -78,10 +79,11 @@ impl Project {
         command
     }
 
-    /// Returns such a command for the bundler, which finds the packages outside the repository too.
+    /// Returns such a command for the bundler. It writes code for the oldest supported browsers, and
+    /// finds the packages outside the repository too.
     pub fn esbuild(&self) -> Command {
         let mut command = self.command("esbuild");
-        command.env("NODE_PATH", &self.packages);
+        command.env("NODE_PATH", &self.packages).args(oldest_browsers::esbuild_options());
         command
     }
 

@@ -15,6 +15,7 @@ use super::lesson_starts::lesson_starts;
 use super::translation::read_whole;
 use super::{Build, ENGINE, engine_files};
 use crate::hosts::{PREVIEW, digest, markup, read, read_text, write};
+use crate::oldest_browsers;
 use crate::project::{Project, copy, empty, output};
 use anyhow::{Context, Result, anyhow, ensure};
 use serde_json::{Value, json};
@@ -57,7 +58,9 @@ pub fn write_page(
     bundle: impl Fn(&str) -> Result<String>,
 ) -> Result<()> {
     let engine = Engine::name(folder, pack)?;
-    let asset = |source: &str, text: &str| write_asset(folder, source, &engine.put_into(text));
+    let asset = |source: &str, text: &str| {
+        write_asset(folder, source, &oldest_browsers::put_into(&engine.put_into(text)))
+    };
     let html = markup::exchange(&read_text(&project.at("index.html"))?, |name, tag| {
         let get = |name| markup::attribute(tag, name);
         let source = get("href").or(get("src")).unwrap_or_default();

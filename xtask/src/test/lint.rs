@@ -2,7 +2,7 @@
 //!
 //! | tool | checks | configuration |
 //! |---|---|---|
-//! | ESLint | JavaScript | `eslint.config.js` |
+//! | ESLint | JavaScript, and whether the oldest browsers have what scripts and style sheets use | `eslint.config.js` |
 //! | `tsc --checkJs` | the JSDoc types of JavaScript outside `tests` | `tsconfig.lint.json` |
 //! | Ruff | Python | `ruff.toml` |
 //!

@@ -85,7 +85,7 @@ pub const STEPS: &[Step] = &[
     step("clients", "AWS's SDKs against `ringscope serve`", Native, EACH_COMMIT, steps::clients)
         .with(&[Node, Python]),
     step("native", "`cargo test`", Native, NORMAL, steps::native),
-    step("xtask", "the tests of xtask", Native, EACH_EDIT, steps::xtask),
+    step("xtask", "the tests of xtask", Native, EACH_EDIT, steps::xtask).with(&[Node]),
     step("lint", "lints of JavaScript and Python", Native, EACH_EDIT, lint::run)
         .with(&[Node, Python]),
     step("tidy", "imports, dependencies, lengths, texts", Native, EACH_EDIT, tidy::run),
