@@ -96,6 +96,39 @@ test("on another site, a figure is a frame unless the engine's host allows more"
   }
 });
 
+/** Shows the manual's exercise from another site on a phone. Returns the page, and the frame that the figure becomes. */
+async function exerciseOnPhone(context, attributes) {
+  const other = await startSite();
+  context.after(other.close);
+  const exercise = recipe("Exercises")[0].replace("<ring-figure", `<ring-figure ${attributes}`);
+  const head = `<!doctype html><meta name="viewport" content="width=device-width"><script src="${other.url}ringscope/ring-figure.js"></script>`;
+  const page = await visit(`${head}<body style="margin: 24px">${exercise}`, { viewport: { width: 360, height: 640 }, isMobile: true, hasTouch: true });
+  return { page, frame: page.frameLocator("iframe") };
+}
+
+test.main("on a phone, an exercise with many keys and buttons shows its whole table", async (context) => {
+  const { frame } = await exerciseOnPhone(context, 'keys="a:5 b:12 c:30 d:33 e:50 f:60 g:80 h:90" controls="answer save" changes="add D at=55; remove B"');
+  await frame.getByRole("button", { name: "Show answer" }).click();
+  await frame.getByRole("button", { name: "Add D" }).click();
+  await frame.getByText("1 of 8 keys has moved").waitFor();
+  const hidden = await frame.locator(".figure-room").evaluate((room) => room.scrollHeight - room.clientHeight);
+  assert.ok(hidden <= 1, `${hidden} px are out of view`);
+});
+
+test.main("the dialog after Save as SVG has the figure's style, and keeps its text selected", async (context) => {
+  const { page, frame } = await exerciseOnPhone(context, 'controls="save" theme="dark"');
+  await frame.getByRole("button", { name: "Save as SVG" }).click();
+  const dialog = frame.getByRole("dialog", { name: /was saved/ });
+  const look = (it) => ["backgroundColor", "color", "fontFamily", "borderRadius"].map((name) => getComputedStyle(it)[name]);
+  assert.deepEqual(await dialog.evaluate(look), await frame.locator(".embedded").evaluate(look));
+  await dialog.getByRole("button", { name: "Copy" }).click();
+  await dialog.getByRole("button", { name: /^(Copied|Selected)/ }).waitFor();
+  await twoFrames(page);
+  assert.match(await dialog.locator("textarea:focus").evaluate((it) => it.value.slice(it.selectionStart, it.selectionEnd)), /<svg[^]*<\/svg>/);
+  await page.keyboard.press("Escape");
+  await frame.locator("dialog").waitFor({ state: "detached" });
+});
+
 test("a frame tells Canvas its height", async () => {
   const page = await visit(`<script>onmessage = ({ data }) => (window.told = data)</script>${recipe("As a frame")[0]}`);
   await says(page.frameLocator("iframe"), "Every read sees the write");

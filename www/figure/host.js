@@ -40,13 +40,14 @@ export function shareKeys(root) {
   root.addEventListener("pointerup", () =>
     setTimeout(() => {
       const focused = /** @type {HTMLElement | null} */ (root.activeElement);
-      if (focused?.matches("input:not([type=range]), select")) return;
+      if (focused?.matches("input:not([type=range]), select, dialog, dialog *")) return;
       focused?.blur();
       root.host.dispatchEvent(new Event("keys-released"));
     }),
   );
   root.addEventListener("keydown", (event) => {
     const { key } = /** @type {KeyboardEvent} */ (event);
-    if (event.target instanceof HTMLInputElement ? !/^(Page|Escape)/.test(key) : key === " ") event.stopPropagation();
+    const isUsed = event.target instanceof HTMLInputElement ? !/^(Page|Escape)/.test(key) : key === " ";
+    if (isUsed || root.querySelector("dialog[open]")) event.stopPropagation();
   });
 }

@@ -4,33 +4,43 @@
 use gloo::events::EventListener;
 use js_sys::Reflect;
 use wasm_bindgen::JsCast;
-use web_sys::{Blob, Element, HtmlAnchorElement, HtmlDialogElement, Url, Window};
+use web_sys::{
+    Blob, Element, HtmlAnchorElement, HtmlDialogElement, HtmlTextAreaElement, Url, Window,
+};
 
 use super::blobs::{blob, bytes_of, no_file};
-use super::{copy, document, select_text, window};
+use super::{copy, document, window};
 use crate::base::Result;
 use ringscope_page::text;
 
 /// The largest file that is offered as text, in bytes.
 const LONGEST_TEXT: f64 = 2e6;
-const FIELD: &str = "file-text";
 
 /// Saves bytes as a file.
 pub fn save_file(name: &str, bytes: &[u8]) -> Result<()> {
     save_blob(name, &blob(bytes, "application/octet-stream")?)
 }
 
-/// The same for a file in whose place the reader can hand on another text.
+/// The same in a figure. A dialog about the file opens inside this element, which has our styles.
+pub fn save_file_in(figure: Element, name: &str, bytes: &[u8]) -> Result<()> {
+    save_blob_in(Some(figure), name, &blob(bytes, "application/octet-stream")?)
+}
+
+/// Saves a file in whose place the reader can hand on another text.
 pub fn save_file_or_text(name: &str, bytes: &[u8], text: &str) -> Result<()> {
     download(name, &blob(bytes, "application/octet-stream")?)?;
     if may_be_dropped() {
-        offer(name, Some(text));
+        offer(None, name, Some(text));
     }
     Ok(())
 }
 
 /// Saves a blob as a file.
 pub fn save_blob(name: &str, blob: &Blob) -> Result<()> {
+    save_blob_in(None, name, blob)
+}
+
+fn save_blob_in(figure: Option<Element>, name: &str, blob: &Blob) -> Result<()> {
     download(name, blob)?;
     if may_be_dropped() {
         let (name, blob) = (name.to_owned(), blob.clone());
@@ -38,7 +48,7 @@ pub fn save_blob(name: &str, blob: &Blob) -> Result<()> {
             let bytes = if blob.size() <= LONGEST_TEXT { bytes_of(&blob).await } else { None };
             let text =
                 bytes.and_then(|it| String::from_utf8(it).ok()).filter(|it| !it.contains('\0'));
-            offer(&name, text.as_deref());
+            offer(figure, &name, text.as_deref());
         });
     }
     Ok(())
@@ -76,13 +86,13 @@ fn may_be_dropped() -> bool {
 }
 
 /// Opens a dialog that says that the file may be missing. Figures have no Yew application around them.
-fn offer(name: &str, text: Option<&str>) -> Option<()> {
+fn offer(figure: Option<Element>, name: &str, text: Option<&str>) -> Option<()> {
     let add = |parent: &Element, tag: &str, words: &str| {
         let child = document().create_element(tag).ok()?;
         child.set_text_content(Some(words));
         parent.append_child(&child).ok().map(|_| child)
     };
-    let dialog = add(document().body()?.as_ref(), "dialog", "")?;
+    let dialog = add(&figure.or_else(|| Some(document().body()?.into()))?, "dialog", "")?;
     let title = text!("Check that {name} was saved", name);
     dialog.set_class_name("dialog download-check");
     dialog.set_id("download-check");
@@ -97,16 +107,21 @@ fn offer(name: &str, text: Option<&str>) -> Option<()> {
         ),
     };
     add(&dialog, "p", advice)?;
-    if let Some(text) = text {
-        let field = add(&dialog, "textarea", text)?;
-        for (attribute, value) in
-            [("id", FIELD), ("aria-label", name), ("readonly", ""), ("rows", "6"), ("cols", "40")]
-        {
+    let field = text.and_then(|it| add(&dialog, "textarea", it));
+    let field: Option<HtmlTextAreaElement> = field.map(JsCast::unchecked_into);
+    if let Some((field, text)) = field.clone().zip(text) {
+        for (attribute, value) in [
+            ("id", "file-text"),
+            ("aria-label", name),
+            ("readonly", ""),
+            ("rows", "6"),
+            ("cols", "40"),
+        ] {
             field.set_attribute(attribute, value).ok()?;
         }
         let (button, text) = (add(&dialog, "button", text!("Copy"))?, text.to_owned());
         EventListener::new(&button.clone(), "click", move |_| {
-            select_text(FIELD);
+            select(&field);
             let button = button.clone();
             copy(&text, move |is_copied| {
                 button.set_text_content(Some(if is_copied {
@@ -126,6 +141,12 @@ fn offer(name: &str, text: Option<&str>) -> Option<()> {
     .forget();
     EventListener::once(&dialog, "close", move |_| removed.remove()).forget();
     dialog.show_modal().ok()?;
-    select_text(FIELD);
+    field.inspect(select);
     Some(())
+}
+
+fn select(field: &HtmlTextAreaElement) {
+    // Without the focus, the reader can still copy by the button.
+    let _ = field.focus();
+    field.select();
 }

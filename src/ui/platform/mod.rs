@@ -30,7 +30,7 @@ pub use appearance::{
 };
 pub use blobs::{blob, blob_of, bytes_of};
 pub use closing::{Unsaved, ask_before_closing};
-pub use downloads::{file_name, save_blob, save_file, save_file_or_text};
+pub use downloads::{file_name, save_blob, save_file, save_file_in, save_file_or_text};
 pub use editor::{load_editor, replace_text, select_line, set_text, type_text};
 pub use elements::{click, closest, find, scroll_into_view};
 pub use fetching::{fetch_bytes, fetch_code, fetch_or_status, fetch_text, versioned};

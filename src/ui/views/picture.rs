@@ -21,6 +21,7 @@ use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, Question};
 use ringscope_page::text;
 use ringscope_page::views::offer::Offer;
+use ringscope_page::views::whole::Whole;
 use ringscope_page::views::{Draw, Filling, Frame, Kind, timeline};
 
 /// The least width and height for which a view is laid out.
@@ -80,7 +81,7 @@ fn Figure(props: &FigureProps) -> Html {
     let measured = use_size(&room);
     let size = [0, 1].map(|side| f64::from(measured[side].max(SMALLEST[side])));
     let frame = Frame { scene: &props.panel.view.scene, size, instant: views.instant() };
-    let (picture, scale) = driver.ask(Filling(props.draw, frame));
+    let (picture, scale) = driver.ask(Whole(kind, Filling(props.draw, frame)));
     let (picture, width) = (Rc::new(picture), size[0] / scale);
     let saved = Rc::clone(&picture);
     let saved = Callback::from(move |()| (vec![Picture::clone(&saved)], width));
@@ -93,7 +94,7 @@ fn Figure(props: &FigureProps) -> Html {
     let is_live = props.panel.view.live.is_some();
     let offers =
         picture.offers.iter().filter(takes_turn).filter(|it| !(is_live && it.changes_data()));
-    let scrolls = *shows_facts || picture.height > size[1] + 0.5;
+    let scrolls = *shows_facts || picture.height * scale > size[1] + 0.5;
     html! {
         <figure class={classes!("figure", picture.is_empty().then_some("is-empty"))} id={format!("view-{}", kind.name())}>
             <figcaption>

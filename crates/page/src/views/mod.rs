@@ -30,6 +30,7 @@ pub mod trace;
 pub mod traffic;
 pub mod transaction;
 pub mod versions;
+pub mod whole;
 
 use crate::address::{ignored, value_of};
 use crate::drawing::picture::Picture;
