@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { after } from "node:test";
 import axe from "axe-core";
 import { LAPTOP } from "./in-view.mjs";
-import { PLACES, chooseSpeed, commands, openDialog, openLoaded, rests, show } from "./page.mjs";
+import { PLACES, chooseSpeed, commands, inspect, openDialog, openLoaded, rests, show } from "./page.mjs";
 import { isSaved } from "./saving.mjs";
 import { startSite } from "./site.mjs";
 import { browser, loaded } from "./suite.mjs";
@@ -139,7 +139,7 @@ test("given names are in the picture, the buttons, the file and the HTML, also a
   await isSaved(page);
   await page.reload();
   await show(page, "own-ring");
-  await page.locator("#own-letters", { hasText: "N1 = A" }).waitFor();
+  await page.locator("#panel-own-ring .node-letters", { hasText: "A means N1" }).waitFor();
   assert.deepEqual([await page.inputValue("#own-tokens"), await page.inputValue("#own-html")], ["N1:10 N2:45 N3:72", html]);
 
   const course = await coursePage(html);
@@ -147,4 +147,66 @@ test("given names are in the picture, the buttons, the file and the HTML, also a
   await says(course, "N4 joins at 55.");
   await course.getByRole("button", { name: "Crash r2" }).waitFor();
   assert.match(await course.locator("#view-keys").ariaSnapshot(), /row "5 N1, N3 N1, N4"/);
+});
+
+/** Returns the names on the ring, in the order in which the nodes have joined. */
+const namesOnRing = async (page) => (await page.locator(".ring .node").evaluateAll((all) => all.map((it) => it.ariaLabel.match(/^Node (.*?),/)[1]))).join(" ");
+
+test.main("with the nodes A C E G, removing C removes C, and a link has the names", async () => {
+  const page = await withRing({ tokens: "A:10 C:30 E:60 G:80" });
+  await page.fill("#own-position", "55");
+  await page.fill("#own-name", "e");
+  await page.click("#join-ring");
+  await page.locator("#join-problem", { hasText: "The name e is or was in use" }).waitFor();
+  await page.fill("#own-name", "<b>x</b>");
+  await page.click("#join-ring");
+  await says(page, "<b>x</b> joins at 55.");
+  await rests(page);
+  await show(page, "nodes");
+  await page.click(".elastic summary");
+  await page.selectOption("#changed-node", { label: "C" });
+  await page.click("#remove-chosen");
+  await page.click("#do-change");
+  await says(page, "C leaves.");
+  await commands(page, "run 20s");
+  assert.equal(await namesOnRing(page), "A E G <b>x</b>");
+  await openDialog(page, "share");
+  const link = await page.inputValue("#share-link");
+  const other = await newPage(browser);
+  await other.goto(link);
+  await other.waitForSelector('.ring [aria-label^="Node G,"]');
+  assert.equal(await namesOnRing(other), "A E G <b>x</b>");
+  assert.deepEqual(page.complaints, []);
+});
+
+/** Returns the texts that have the letter of a node, apart from commands and events. "A" is also an article. */
+function textsWithLetters() {
+  const ofEngine = "code, pre, textarea, .node-letters, .life, .trace-list, #panel-events, #own-ring-form, [hidden]";
+  const texts = [...document.querySelectorAll("#app *")]
+    .filter((it) => !it.closest(ofEngine))
+    .flatMap((it) => [it.ariaLabel ?? "", ...[...it.childNodes].filter((child) => child.nodeType === Node.TEXT_NODE).map((child) => child.data)]);
+  return [...new Set(texts.filter((it) => /(?<![\p{L}\d])[B-E](?![\p{L}\d])/u.test(it)))];
+}
+
+test("no tab, view or inspector names a node by its letter", async () => {
+  const page = await withRing({ tokens: "n1:0 n2:20 n3:40 n4:60 n5:80", n: "3" });
+  const check = async (place) => assert.deepEqual(await page.evaluate(textsWithLetters), [], place);
+  await commands(page, "crash C", "split E", `put Keys 5 '{"a":1}'`);
+  for (const tab of Object.keys(PLACES).filter((it) => it !== "lessons")) {
+    await show(page, tab);
+    await page.locator(`#panel-${tab} > :not(h2, [role=status])`).first().waitFor();
+    await check(tab);
+  }
+  for (const name of await page.locator("#choose-view option").evaluateAll((all) => all.map((it) => it.value).filter(Boolean))) {
+    await page.selectOption("#choose-view", name);
+    await rests(page);
+    await check(name);
+  }
+  await inspect(page);
+  await check("the inspector of an item");
+  for (const [link, heading] of [["put Keys/5", "Request"], ["n2", "Node n2"]]) {
+    await page.locator("#inspector .link", { hasText: link }).first().click();
+    await page.locator("#inspector h3", { hasText: heading }).first().waitFor();
+    await check(heading);
+  }
 });

@@ -52,6 +52,7 @@ fn result(props: &PanelProps) -> Html {
 /// Describes a change of the ring in progress, or else the active faults, or else the latest change.
 fn cluster(view: &View) -> Status {
     let scene = &view.scene;
+    let _names = scene.names.apply();
     if let Some(elastic) = &scene.elastic {
         let change = elastic.moving.as_ref().map(|moving| title(&moving.change));
         let change = change.unwrap_or_else(|| text!("The ring is changing").to_owned());

@@ -83,7 +83,7 @@ pub fn views(view: &View, driver: &Handle) -> Html {
                 <table id="views" class="views">
                     <thead>
                         <tr><td></td>{ for view.scene.seated().map(|node| html! {
-                            <th scope="col">{ node.node.to_string() }</th>
+                            <th scope="col">{ text::name(node.node) }</th>
                         }) }</tr>
                     </thead>
                     <tbody>{ for view.phis.iter().enumerate().filter(is_seated).map(row) }</tbody>

@@ -27,6 +27,7 @@ use ringscope_page::text::number;
 #[component]
 pub fn NodesPanel(props: &PanelProps) -> Html {
     let PanelProps { view, driver, .. } = props;
+    let _names = view.scene.names.apply();
     let partition = |_: MouseEvent| platform::tell(PARTITION);
     html! {
         <>
@@ -56,7 +57,7 @@ fn zone_buttons(view: &View, driver: &Handle) -> Html {
         let onclick = parse(&commands[0]).ok().map(|(line, _)| driver.begins(line));
         html! { <button type="button" id={format!("zone-{}", number + 1)} {onclick}>{ title }</button> }
     };
-    let switches = zones::switches(&view.scene, &Default::default());
+    let switches = zones::switches(&view.scene);
     html! { if !switches.is_empty() { <div class="buttons">{ for switches.into_iter().enumerate().map(button) }</div> } }
 }
 

@@ -4,7 +4,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use yew::prelude::*;
 
-use crate::base::joined;
+use crate::base::Result;
 use crate::scenario::{parse, quoted};
 use crate::ui::driver::{Access, Feature, Handle};
 use crate::ui::platform;
@@ -12,8 +12,9 @@ use crate::ui::share::CopyBlock;
 use crate::ui::views::Views;
 use crate::ui::views::keys::on_save_exercise;
 use crate::ui::views::picture::take_offer;
-use crate::ui::widgets::fields::{attempt_then, check, edit, problem, typed, typed_value};
+use crate::ui::widgets::fields::{check, edit, problem, typed, typed_value};
 use crate::ui::widgets::hooks::{use_flag, use_message, use_text};
+use crate::ui::widgets::links::letters;
 use crate::ui::widgets::{PanelProps, draft, manual};
 use ringscope_page::cluster::own_ring::OwnRing;
 use ringscope_page::drawing::picture::Offer;
@@ -28,7 +29,7 @@ const CREATED: &str = "ringscope/own-ring/created";
 
 type Created = (OwnRing, Vec<String>);
 
-/// Gives the session the names of the ring that was created last, also in an earlier visit.
+/// Gives names to the nodes of the session.
 struct Names(Access);
 
 impl Feature for Names {
@@ -38,11 +39,18 @@ impl Feature for Names {
 }
 
 impl Names {
-    fn follow(&self) {
-        if let Some(names) = stored::<Created>(CREATED).and_then(|it| it.0.names()) {
-            self.0.session_mut().given_names = names;
+    /// A snapshot has no names, nor has a link or a saved cluster of version 0.7.
+    fn lend_those_of_last_ring(&self) {
+        if let Some((own, _)) = stored::<Created>(CREATED) {
+            own.lend_names(&mut self.0.session_mut());
             self.0.redraw_soon();
         }
+    }
+
+    fn add_node(&self, position: &str, name: &str) -> Result<()> {
+        let (line, _) = parse(&format!("add at={}", quoted(position.trim())))?;
+        self.0.session_mut().name_next_node(name)?;
+        self.0.run(&line)
     }
 }
 
@@ -77,7 +85,7 @@ pub fn OwnRingPanel(props: &PanelProps) -> Html {
         stored(FORM).or_else(|| Some(created(driver)?.0)).unwrap_or_else(OwnRing::example)
     });
     let names = Names::of(driver);
-    use_effect_with((), move |()| names.follow());
+    use_effect_with((), move |()| names.lend_those_of_last_ring());
     let error = use_message();
     if view.live.is_some() {
         return html! { <p class="hint">{ text!("The cluster of a server cannot be replaced here.") }</p> };
@@ -123,10 +131,10 @@ fn create(
     let (driver, exercise, error) = (driver.clone(), exercise.clone(), error.setter());
     Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
-        let (offer, error) = (exercise.offer(""), error.clone());
+        let offer = exercise.prepare(&mut Names::of(&driver).0.session_mut());
+        let error = error.clone();
         if offer.is_ok() {
             store(CREATED, &(&exercise, [""; 0]));
-            Names::of(&driver).follow();
         }
         driver.spawn(async move |driver| {
             error.set(show(driver.clone(), offer).await.err().map(|it| it.message));
@@ -135,7 +143,7 @@ fn create(
     })
 }
 
-async fn show(driver: Handle, offer: crate::base::Result<Offer>) -> crate::base::Result<()> {
+async fn show(driver: Handle, offer: Result<Offer>) -> Result<()> {
     take_offer(driver.clone(), offer?).await?;
     driver.perform(Action::ClearFocus);
     Views::of(&driver).choose(Some(Kind::Keys));
@@ -143,13 +151,20 @@ async fn show(driver: Handle, offer: crate::base::Result<Offer>) -> crate::base:
 }
 
 #[component]
-fn NumberedRing(PanelProps { driver, .. }: &PanelProps) -> Html {
-    let (position, error) = (use_text(""), use_message());
-    let line = parse(&format!("add at={}", quoted(position.trim()))).map(|it| it.0);
-    let add = attempt_then(driver, line, &error, |it| Views::of(it).choose(Some(Kind::Keys)));
+fn NumberedRing(PanelProps { view, driver, .. }: &PanelProps) -> Html {
+    let (position, name, error) = (use_text(""), use_text(""), use_message());
+    let add = {
+        let (position, name, error) = (position.clone(), name.clone(), error.setter());
+        driver.on(move |driver, _: SubmitEvent| {
+            let added = Names::of(driver).add_node(&position, &name);
+            if added.is_ok() {
+                name.set(String::new());
+                Views::of(driver).choose(Some(Kind::Keys));
+            }
+            error.set(added.err().map(|it| it.message));
+        })
+    };
     let markup = created(driver).map(|(own, changes)| markup_of_ring(&own, &changes));
-    let names = driver.ask(|it: &PageSession| it.ring_names());
-    let letters = joined(names.renamed().map(|(letter, name)| format!("{name} = {letter}")), ", ");
     let hides_answer = use_flag(false);
     let markup = markup
         .map(|it| Markup { controls: Vec::from_iter(hides_answer.then_some("answer")), ..it });
@@ -157,13 +172,15 @@ fn NumberedRing(PanelProps { driver, .. }: &PanelProps) -> Html {
     let folder = page.trim_end_matches(|it| it != '/');
     html! {
         <>
-            if !letters.is_empty() {
-                <p class="hint" id="own-letters">{ text!("Commands and the other views use letters: {letters}.", letters) }</p>
-            }
+            { letters(&view.scene) }
             <form class="own-join" onsubmit={add}>
                 <label>{ text!("Position of a new node") }
                     <input id="own-position" inputmode="numeric" placeholder="55" required=true value={(*position).clone()}
                         aria-describedby="join-problem" oninput={typed(&position)} />
+                </label>
+                <label>{ text!("Name (optional)") }
+                    <input id="own-name" value={(*name).clone()} spellcheck="false" autocomplete="off" autocapitalize="off"
+                        aria-describedby="join-problem" oninput={typed(&name)} />
                 </label>
                 <button type="submit" id="join-ring">{ text!("Add node") }</button>
             </form>

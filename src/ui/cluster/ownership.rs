@@ -12,9 +12,8 @@ use crate::protocol::Capability;
 use crate::ring::ChangeStage;
 use crate::scenario::{Line, parse};
 use crate::ui::driver::Handle;
-use crate::ui::widgets::fields::{chosen, list, problem, typed, unlabelled};
+use crate::ui::widgets::fields::{chosen, list, node_choices, problem, typed};
 use crate::ui::widgets::hooks::{reveal, use_text};
-use crate::ui::widgets::with_nodes;
 use ringscope_page::cluster::ownership::{ChangeInProgress, OwnershipChanges, PlanOf};
 use ringscope_page::session::forecast::title;
 use ringscope_page::shell::view::View;
@@ -101,6 +100,7 @@ pub fn ElasticSection(
     /// Buttons beside the one that adds a node.
     children: &Html,
 ) -> Html {
+    let _names = view.scene.names.apply();
     let vnodes = use_text(&view.scene.lists.topology().basis.vnodes.to_string());
     let mut first = vec![Choice {
         id: "add-node",
@@ -140,7 +140,7 @@ pub fn ElasticSection(
                     <p class="hint">
                         { text!("Reads and writes continue during the change. To change the weight of a node, select it in the ring.") }
                     </p>
-                    { list("changed-node", text!("Node"), &name, unlabelled(view.scene.seats().nodes()), chosen(&picked)) }
+                    { list("changed-node", text!("Node"), &name, node_choices(nodes(), &view.scene.names), chosen(&picked)) }
                     <Choices driver={driver.clone()} choices={of_node} />
                     if view.scene.has(Capability::Tokens) {
                         <label>{ text!("Vnodes per node") }
@@ -191,7 +191,7 @@ fn under_way(elastic: &OwnershipChanges) -> Html {
                 <p>{ text!("Nodes leaving the cluster: {leaving}", leaving = names(&elastic.leaving)) }</p>
             }
             if !elastic.queue.is_empty() {
-                <p>{ with_nodes(text!("Queued changes: {changes}"), &[("changes", html! { <code>{ elastic.queue.join(", ") }</code> })]) }</p>
+                <p>{ text!("Queued changes: {changes}", changes = elastic.queue.join(" · ")) }</p>
             }
         </div>
     }

@@ -109,6 +109,7 @@ fn result(props: &PanelProps) -> Html {
 }
 
 fn request(props: &PanelProps, story: &Story) -> Html {
+    let _names = props.view.scene.names.apply();
     let is_stale = props.view.metrics.is_stale(story.request);
     let lost = lost_write(&props.view.scene, story).filter(|_| !is_stale);
     let mut status = lost.unwrap_or_else(|| story.status(is_stale));

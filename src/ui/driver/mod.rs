@@ -145,7 +145,7 @@ impl Driver {
 
     /// Returns a view that only one feature shows.
     pub fn ask<Q: Query>(&self, query: Q) -> Q::View {
-        query.view(&self.session.borrow())
+        self.session.borrow().ask(query)
     }
 
     /// Selects something, which opens the inspector, or clears the selection.

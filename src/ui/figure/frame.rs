@@ -30,6 +30,7 @@ const LOWEST_VIEW: f64 = 300.0;
 pub fn Frame(driver: &Handle) -> Html {
     let (view, room) = (use_own_driver(driver), use_node_ref());
     let [_, height] = use_size(&room);
+    let _names = view.scene.names.apply();
     let playback = Playback::of(driver);
     let player = playback.player().borrow();
     let props = PanelProps { view: Rc::clone(&view), driver: driver.clone(), is_hidden: false };

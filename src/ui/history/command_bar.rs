@@ -11,6 +11,7 @@ use crate::ui::platform::parts::part;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::fields::{problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
+use crate::ui::widgets::links::letters;
 use ringscope_page::history::commands::readable_line;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::selection::Selection;
@@ -66,6 +67,7 @@ pub fn CommandBar(props: &PanelProps) -> Html {
             </label>
             <button id="send" type="submit">{ text!("Run") }</button>
             { problem("command-problem", error.as_ref()) }
+            { letters(&props.view.scene) }
         </form>
     }
 }

@@ -12,6 +12,7 @@ use crate::ui::platform;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::fields::{edit, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
+use crate::ui::widgets::links::letters;
 use ringscope_page::history::bar::{HistoryBar, Tick, TickKind};
 use ringscope_page::session::{Action, lines};
 use ringscope_page::text::counts::span;
@@ -41,6 +42,7 @@ pub fn EventsPanel(props: &PanelProps) -> Html {
                 <button type="submit" id="set-mark">{ text!("Add bookmark") }</button>
             </form>
             { verdict(view, driver) }
+            { letters(&view.scene) }
             { ticks(&bar.ticks, driver) }
             { script(&shown_script, driver) }
         </>

@@ -25,6 +25,7 @@ use ringscope_page::text::counts::names;
 #[component]
 pub(super) fn ItemDetails(props: &PanelProps) -> Html {
     let scene = &props.view.scene;
+    let _names = scene.names.apply();
     let Some(focus) = &scene.focus else {
         return html! { <p class="hint">{ text!("Put or get an item to see its replicas here.") }</p> };
     };

@@ -42,6 +42,7 @@ fn InspectPanel(props: &PanelProps) -> Html {
         return Html::default();
     }
     let scene = &props.view.scene;
+    let _names = scene.names.apply();
     let (view, driver) = (props.view.clone(), props.driver.clone());
     let selected = scene.selected.clone();
     match (&driver.ask(inspect), &selected) {

@@ -34,6 +34,7 @@ pub fn ChartsPanel(props: &PanelProps) -> Html {
         return Html::default();
     }
     let total = &props.view.metrics;
+    let _names = props.view.scene.names.apply();
     let metrics = match &*base {
         Some(base) => Arc::new(total.since(base)),
         None => Arc::clone(total),

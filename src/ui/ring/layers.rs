@@ -1,10 +1,13 @@
 //! The parts of the ring that have many elements. Each is redrawn only when it has changed.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use crate::ui::driver::Handle;
 use crate::ui::widgets::drawing::element;
+use ringscope_page::given_ring::RingNames;
 use ringscope_page::ring::boxes::NodeBox;
 use ringscope_page::ring::draw::{self, Dots, Ground};
 use ringscope_page::ring::items::{Items, density};
@@ -19,7 +22,8 @@ pub(super) enum Content {
 
 #[autoprops]
 #[component]
-pub(super) fn Layer(content: &Content) -> Html {
+pub(super) fn Layer(content: &Content, names: &Rc<RingNames>) -> Html {
+    let _names = names.apply();
     element(match content {
         Content::Ground(ground) => ground.element(),
         Content::Dots(dots, driver) => match dots.items {

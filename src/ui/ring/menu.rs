@@ -145,6 +145,7 @@ pub fn escape(on_close: &Callback<()>) -> Callback<KeyboardEvent> {
 #[component]
 pub(super) fn MessageMenu(props: &MenuProps) -> Html {
     let MenuProps { driver, message, place, on_message } = props;
+    let _names = driver.ask(|it: &PageSession| it.ring_names().clone()).apply();
     let on_close = &on_message.reform(|()| None);
     let (canvas, open, own, on_escape) =
         (RingCanvas::of(driver), on_message.clone(), *message, escape(on_close));
@@ -235,7 +236,7 @@ fn summary(driver: &Handle, message: MessageId, flight: Option<&Flight>) -> Html
         <>
             <p class="message-name">
                 <b>{ message_name(flight.kind) }</b>
-                { format!(" {} → {}", flight.from, flight.to) }
+                { format!(" {} → {}", text::name(flight.from), text::name(flight.to)) }
             </p>
             <p>{ gist(flight) }</p>
             <p class="hint">{ when }</p>

@@ -65,6 +65,7 @@ pub struct RingProps {
 #[component]
 pub fn RingPicture(props: &RingProps) -> Html {
     let RingProps { scene, driver, .. } = props;
+    let _names = scene.names.apply();
     let square = use_node_ref();
     let size = use_size(&props.room);
     let (opened, on_message) = use_menu(driver);
@@ -115,7 +116,7 @@ pub fn RingPicture(props: &RingProps) -> Html {
     );
     // With keys, each node keeps its element when others are added or removed.
     let nodes = layout.nodes.iter().enumerate().map(|(seat, it)| {
-        html! { <Layer key={it.node.0} content={Content::Node(it.clone(), seat == current)} /> }
+        html! { <Layer key={it.node.0} content={Content::Node(it.clone(), seat == current)} names={Rc::clone(&scene.names)} /> }
     });
     html! {
         <div ref={square} {class} onpointerdown={toucher.on(Toucher::press)} onpointermove={toucher.on(Toucher::moved)}
@@ -124,9 +125,9 @@ pub fn RingPicture(props: &RingProps) -> Html {
             <svg class="ring-layer ring-scene" viewBox={layout.view_box()} role="group" aria-label={summary(scene)}
                  aria-description={text::of(KEYS)} translate="no" {onclick} onkeydown={move |event| keys.press(&event)}>
                 { element(draw::network(scene, &layout)) }
-                if let Some(it) = Ground::of(scene, &layout) { <Layer content={Content::Ground(it)} /> }
+                if let Some(it) = Ground::of(scene, &layout) { <Layer content={Content::Ground(it)} names={Rc::clone(&scene.names)} /> }
                 { element(draw::below_nodes(scene, &layout, &lit)) }
-                if let Some(it) = Dots::of(scene, &layout, &lit_items) { <Layer content={Content::Dots(it, driver.clone())} /> }
+                if let Some(it) = Dots::of(scene, &layout, &lit_items) { <Layer content={Content::Dots(it, driver.clone())} names={Rc::clone(&scene.names)} /> }
                 <g class="ring-nodes">{ nodes.collect::<Html>() }</g>
                 { element(draw::texts(scene, &layout)) }
             </svg>
@@ -213,7 +214,7 @@ fn use_menu(driver: &Handle) -> (UseStateHandle<Option<Opened>>, Callback<Option
 
 fn summary(scene: &Scene) -> String {
     let down: Vec<String> =
-        scene.seated().filter(|node| !node.up).map(|node| node.node.to_string()).collect();
+        scene.seated().filter(|node| !node.up).map(|node| text::name(node.node)).collect();
     let seats = scene.seats();
     let nodes = counts::nodes(seats.count());
     let mut text = match down.len() {

@@ -53,6 +53,7 @@ impl Suggestions {
 
 /// `last` is a further button, after those for the item.
 pub fn next_steps(props: &PanelProps, last: Html) -> Html {
+    let _names = props.view.scene.names.apply();
     let mut all = steps(&props.view.scene);
     if props.driver.ask(is_untouched) {
         // Like the door, Explore begins with three buttons.
@@ -77,6 +78,7 @@ pub fn next_steps(props: &PanelProps, last: Html) -> Html {
 
 /// The actions for a lecture, with their keys. Reading is always among them.
 pub fn present_steps(props: &PanelProps, last: Html) -> Html {
+    let _names = props.view.scene.names.apply();
     let buttons = actions(&props.view.scene)
         .into_iter()
         .map(|suggestion| button(props, suggestion, false, true));

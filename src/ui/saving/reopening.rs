@@ -18,8 +18,9 @@ pub async fn reopen() -> Result<Option<InitialRun>> {
     }
     let id = own::id().unwrap_or_default();
     let Some((listed, bytes)) = Database::open().await?.read(&id).await? else { return Ok(None) };
-    let mut reopening =
-        Driver::with_protocol(|| Reopening::new(&bytes)).await.inspect_err(|error| {
+    let mut reopening = Driver::with_protocol(|| Reopening::new(&bytes, &listed.summary))
+        .await
+        .inspect_err(|error| {
             if error.kind == ErrorKind::Damaged {
                 own::set("");
             }

@@ -4,9 +4,10 @@ use gloo::file::{File, FileList};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::base::Result;
+use crate::base::{NodeId, Result};
 use crate::scenario::Line;
 use crate::ui::driver::Handle;
+use ringscope_page::given_ring::RingNames;
 
 /// An error message, next to the field that caused it.
 pub fn problem(id: &'static str, error: Option<&String>) -> Html {
@@ -104,6 +105,14 @@ fn option(selected: &str, value: String, label: String) -> Html {
 /// Returns choices that are their own labels.
 pub fn unlabelled(values: impl IntoIterator<Item: ToString>) -> Vec<(String, String)> {
     values.into_iter().map(|value| (value.to_string(), value.to_string())).collect()
+}
+
+/// Returns nodes as choices. A value is the node's letter, and its label the reader's name for it.
+pub fn node_choices(
+    nodes: impl Iterator<Item = NodeId>,
+    names: &RingNames,
+) -> Vec<(String, String)> {
+    nodes.map(|node| (node.to_string(), names.node(node))).collect()
 }
 
 /// A drop-down list with its label.

@@ -10,6 +10,7 @@ use crate::ui::driver::Handle;
 use ringscope_page::address::Destination;
 use ringscope_page::drawing::palette;
 use ringscope_page::inspector::VersionName;
+use ringscope_page::ring::scene::Scene;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::text;
 
@@ -27,7 +28,12 @@ pub fn logo(driver: &Handle) -> Html {
 
 /// A node's name with its colour.
 pub fn named(node: NodeId) -> Html {
-    html! { <><i class="swatch" style={palette::style(node)} />{ node.to_string() }</> }
+    html! { <><i class="swatch" style={palette::style(node)} />{ text::name(node) }</> }
+}
+
+/// Says which node each letter stands for, beside commands or events.
+pub fn letters(scene: &Scene) -> Html {
+    html! { if let Some(words) = scene.letters() { <p class="hint node-letters">{ words }</p> } }
 }
 
 pub fn node_link(driver: &Handle, node: NodeId) -> Html {

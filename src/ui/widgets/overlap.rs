@@ -5,11 +5,14 @@ use yew::prelude::*;
 
 use crate::base::NodeId;
 use ringscope_page::drawing::palette;
+use ringscope_page::drawing::picture::name_within;
 use ringscope_page::story::{Status, Tone};
 use ringscope_page::text;
 
 /// The width for each replica.
 const STEP: usize = 80;
+/// The width for its name, as measured in the smaller type of the views.
+const NAME: f64 = 54.0;
 
 pub fn status([n, r, w]: [u8; 3]) -> Status {
     let (tone, title, sign) = match r.saturating_add(w) > n {
@@ -25,7 +28,7 @@ pub fn diagram(nodes: impl Iterator<Item = NodeId>, quorums: [u8; 3], has_read: 
         html! {
             <g class={if at < w { "is-new" } else { "is-old" }} style={palette::style(node)}
                 transform={format!("translate({} 0)", at * STEP + STEP / 2)}>
-                <circle cy="66" r="23" /><text class="overlap-name" y="72">{ node.to_string() }</text>
+                <circle cy="66" r="23" /><text class="overlap-name" y="72">{ name_within(&text::name(node), NAME) }</text>
                 <rect x="-26" y="96" width="52" height="24" rx="6" />
                 <text y="113">{ if at < w { text!("new") } else { text!("old") } }</text>
             </g>

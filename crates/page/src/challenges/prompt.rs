@@ -139,7 +139,7 @@ fn design(solving: &Solving) -> Status {
     }
     let missed = goals(attempt, &attempt.history).into_iter().find(|(_, holds)| !holds);
     if let Some((words, _)) = missed.filter(|_| !attempt.moves.is_empty()) {
-        let goal = |words| text!("The goal is “{words}”.", words);
+        let goal = |words: &str| text!("The goal is “{words}”.", words);
         let detail = match without_value(&words) {
             Some((words, value)) => format!("{} {}", goal(words), sentence(&value)),
             None => goal(&words),

@@ -83,6 +83,27 @@ impl OwnRing {
         Ok(Offer { title: title.to_owned(), commands })
     }
 
+    /// Returns the commands that create the ring in this session, which then gives the ring its names.
+    ///
+    /// # Errors
+    /// If a field is wrong.
+    pub fn prepare(&self, session: &mut PageSession) -> Result<Offer> {
+        if let Some((layout, names)) = self.names() {
+            session.name_next_cluster(layout, names);
+        }
+        self.offer("")
+    }
+
+    /// Gives its names to a cluster with its layout that has none, such as one that version 0.7 has saved.
+    pub fn lend_names(&self, session: &mut PageSession) {
+        if let Some((layout, names)) = self.names()
+            && layout == session.world().initial_config().layout
+            && !session.ring_names().are_own()
+        {
+            session.give_names(names);
+        }
+    }
+
     /// Returns the ring that a run began with, and its later commands. None if the run has more than
     /// changes of the ring and crashes.
     pub fn of_run(session: &PageSession) -> Option<(Self, Vec<String>)> {
@@ -111,8 +132,7 @@ impl OwnRing {
                 _ => return None,
             }
         }
-        let names =
-            session.ring_names().completed(&world.preference_lists().topology().final_ring().0);
+        let names = session.ring_names().of_first(usize::from(world.config().nodes));
         let changes = changes.into_iter().map(|it| names.with_names(&by_zone(it, world))).collect();
         let (ring, has_zones) =
             (config.layout.ring(&config.basis()), config.layout.zones().is_given());
@@ -223,8 +243,7 @@ mod tests {
                 ..OwnRing::example()
             };
             let mut session = opening::session();
-            session.given_names = own.names().unwrap();
-            own.offer("").unwrap().take(&mut session).unwrap();
+            own.prepare(&mut session).unwrap().take(&mut session).unwrap();
             session.act_and_wait("remove B").unwrap();
             assert_eq!(OwnRing::of_run(&session), Some((own, vec![removal.to_owned()])));
         }

@@ -2,7 +2,7 @@
 //! ranges that change owner.
 
 use crate::item::stored_items;
-use crate::session::forecast::{Plan, requested_change};
+use crate::session::forecast::{Plan, requested_change, title};
 use crate::session::{PageSession, Query};
 use crate::text;
 use crate::text::counts::names;
@@ -74,7 +74,7 @@ impl OwnershipChanges {
         world.is_changing().then(|| Self {
             epoch: topology.epoch.0,
             moving: ChangeInProgress::of(world, lists),
-            queue: topology.queue.iter().map(|(_, change)| change.to_string()).collect(),
+            queue: topology.queue.iter().map(|(_, change)| title(change)).collect(),
             leaving: topology.leaving.clone(),
             awaited: awaited(world, waits_for),
             removed: removed.chain(topology.leaving.iter().copied()).collect(),
@@ -224,6 +224,15 @@ impl Query for PlanOf<'_> {
     type View = Result<Option<Plan>>;
 
     fn view(self, session: &PageSession) -> Self::View {
+        self.plan(session).map_err(|mut error| {
+            error.message = session.ring_names().explained(error.message);
+            error
+        })
+    }
+}
+
+impl PlanOf<'_> {
+    fn plan(&self, session: &PageSession) -> Result<Option<Plan>> {
         let commands = cluster_commands(session.history(), self.0, ClientId(0))?;
         let change = commands
             .iter()

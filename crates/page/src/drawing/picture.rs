@@ -23,6 +23,20 @@ pub fn pill_width(text: &str) -> f64 {
     (text_width(text, FONT) + 10.0).max(PILL)
 }
 
+/// The width by which the longest of the reader's names stretches a disc. A column of nodes needs that much more.
+pub fn overhang() -> f64 {
+    const RADIUS: f64 = 12.0;
+    crate::text::names::widest(&|name| badge_width(name, RADIUS) - 2.0 * RADIUS)
+}
+
+/// Shortens a name for a disc of some width. It keeps its end, in which `Server 1` and `Server 2` differ.
+pub fn name_within(name: &str, width: f64) -> String {
+    let ends = name.char_indices().skip(2).map(|(at, _)| format!("…{}", name[at..].trim_start()));
+    let mut labels = Vec::from_iter([name.to_owned()].into_iter().chain(ends));
+    let fitting = labels.iter().position(|it| badge_width(it, 0.0) <= width);
+    labels.swap_remove(fitting.unwrap_or(labels.len() - 1))
+}
+
 /// The width of a node's disc of some radius, which a name of several letters stretches.
 pub fn badge_width(name: &str, radius: f64) -> f64 {
     if name.chars().count() == 1 {

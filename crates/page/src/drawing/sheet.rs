@@ -6,7 +6,7 @@ use super::geometry::Point;
 use super::labels::{Placer, shortened, text_width};
 use super::picture::{
     Anchor, Area, End, FONT, Facts, Ink, LINE, Offer, PILL, Picture, Shape, Spot, Subject, around,
-    badge_width, band, pill_width,
+    badge_width, band, name_within, pill_width,
 };
 use super::svg;
 use crate::text;
@@ -261,22 +261,46 @@ impl Sheet {
         at.is_some()
     }
 
+    /// A node's disc. The reader's name for the node stretches it, and it then moves away from the sheet's edges.
     pub fn node(&mut self, at: Point, radius: f64, node: NodeId, is_up: bool) {
-        self.placer.reserve(at.x, at.y, 2.0 * radius, 2.0 * radius);
-        self.labels.push(Shape::Node { at, radius, node, is_up });
-        let (area, words) = (around(at, 2.0 * radius, 2.0 * radius), text!("Node {node}", node));
-        self.spots.push(Spot { area, words, subject: Some(Subject::Node(node)) });
+        self.node_within(self.width, at, radius, node, is_up);
     }
 
-    /// As [`Self::node`], with the name that a lecturer has given it.
-    pub fn named_node(&mut self, at: Point, radius: f64, node: NodeId, name: &str, is_up: bool) {
+    /// As [`Self::node`], with a name that is shortened to the width of a lane.
+    pub fn node_within(&mut self, room: f64, at: Point, radius: f64, node: NodeId, is_up: bool) {
+        let name = text::name(node);
         if name == node.to_string() {
-            return self.node(at, radius, node, is_up);
+            return self.named_node(at, radius, node, &name, is_up);
         }
-        let area = around(at, badge_width(name, radius), 2.0 * radius);
+        let label = name_within(&name, room - 2.0);
+        let half = badge_width(&label, radius) / 2.0;
+        let at = Point::new(at.x.min(self.width - half - 1.0).max(half + 1.0), at.y);
+        self.placer.reserve(at.x, at.y, 2.0 * half, 2.0 * radius);
+        let area = self.badge(at, radius, node, &label, is_up);
+        self.node_spot(area, node, &name);
+    }
+
+    /// A node's disc exactly at this point, with the name that an exercise has for it.
+    pub fn named_node(&mut self, at: Point, radius: f64, node: NodeId, name: &str, is_up: bool) {
+        let area = if name == node.to_string() {
+            self.placer.reserve(at.x, at.y, 2.0 * radius, 2.0 * radius);
+            self.labels.push(Shape::Node { at, radius, node, is_up });
+            around(at, 2.0 * radius, 2.0 * radius)
+        } else {
+            self.badge(at, radius, node, name, is_up)
+        };
+        self.node_spot(area, node, name);
+    }
+
+    fn badge(&mut self, at: Point, radius: f64, node: NodeId, label: &str, is_up: bool) -> Area {
+        let area = around(at, badge_width(label, radius), 2.0 * radius);
         let (disc, letters) = svg::painted_as_node(Element::rect(area, radius), node, is_up);
-        let name_on_disc = svg::text(at, name, Anchor::Middle, &letters, true);
-        self.labels.push(Shape::Element(Element::new("g").child(disc).child(name_on_disc)));
+        let label = svg::text(at, label, Anchor::Middle, &letters, true);
+        self.labels.push(Shape::Element(Element::new("g").child(disc).child(label)));
+        area
+    }
+
+    fn node_spot(&mut self, area: Area, node: NodeId, name: &str) {
         let words = text!("Node {node}", node = name);
         self.spots.push(Spot { area, words, subject: Some(Subject::Node(node)) });
     }

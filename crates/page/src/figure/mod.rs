@@ -26,7 +26,7 @@ use crate::session::opening;
 use crate::session::pace::Speed;
 use crate::text;
 use crate::views::Kind;
-use ringscope_engine::base::{Error, Result};
+use ringscope_engine::base::{Error, NodeId, Result};
 use ringscope_engine::ring::{Layout, Zone};
 use ringscope_engine::sim::ClusterConfig;
 use ringscope_scenario::lesson::Options;
@@ -43,6 +43,8 @@ pub struct Figure {
     pub script: Script,
     /// The names of the nodes and zones, with the layout that they belong to.
     names: (Layout, RingNames),
+    /// For each button of `changes`, the node that it adds. They follow the buttons of the script.
+    newcomers: Vec<Option<NodeId>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,8 +111,11 @@ impl Figure {
         if let Some(exercise) = exercise {
             scenario = format!("{}\n#\n\n{scenario}\n{SETTLE}", exercise.commands()?.join("\n"));
         }
+        let mut newcomers = Vec::new();
         for command in changes.split([';', '\n']).map(str::trim).filter(|it| !it.is_empty()) {
+            let count = names.count();
             let command = names.with_letters(command);
+            newcomers.push((names.count() > count).then_some(NodeId(count as u16)));
             scenario += &format!("\nbutton: {}\n{command}\n{SETTLE}", label_of(&command, &names)?);
             controls.extend((!controls.contains(&Control::Reset)).then_some(Control::Reset));
         }
@@ -122,7 +127,14 @@ impl Figure {
             item: item.split_once('/').map(|(table, key)| (table.to_owned(), key.to_owned())),
             script: Script::parse(&scenario)?,
             names: (layout, names),
+            newcomers,
         })
+    }
+
+    /// The node that a button adds. It has its name only if the nodes before it have joined.
+    fn newcomer(&self, button: usize) -> Option<NodeId> {
+        let first = self.script.buttons.len().checked_sub(self.newcomers.len())?;
+        *self.newcomers.get(button.checked_sub(first)?)?
     }
 }
 

@@ -142,7 +142,14 @@ impl Player {
             return;
         }
         let has_pressed = self.pressed.is_some();
-        self.begin_buttons(button..=button, session);
+        self.finish(session);
+        let next = NodeId(session.world().config().nodes);
+        if self.figure.newcomer(button).is_some_and(|it| it > next) {
+            self.rewind(session);
+            self.begin_buttons(0..=button, session);
+        } else {
+            self.begin_buttons(button..=button, session);
+        }
         if has_pressed && self.problem.is_some() {
             self.rewind(session);
             self.begin_buttons(button..=button, session);
@@ -236,10 +243,13 @@ impl Player {
             Ok(world) => *session = PageSession::new(world),
             Err(error) => self.fail(error),
         }
+        let (layout, names) = &self.figure.names;
+        if *layout == session.world().initial_config().layout {
+            session.give_names(names.clone());
+        }
         self.finish(session);
         (session.pace.speed, session.is_figure) = (self.figure.speed, true);
         session.hides_answer = self.hides_answer;
-        session.given_names.clone_from(&self.figure.names);
         session.client_names.clone_from(&self.figure.script.clients);
         session.shows_waiting =
             matches!(self.figure.subject, Subject::View(kind) if kind.shows_waiting());
@@ -286,6 +296,7 @@ impl Player {
         {
             match entry {
                 ScriptStep::Caption(words) => {
+                    let _names = session.ring_names().apply();
                     self.caption = self.filled(&words, self.key.clone(), session.world());
                     self.reading_ms = RESULT_MS + LETTER_MS * words.chars().count() as f64;
                 }
@@ -326,7 +337,8 @@ impl Player {
         item_key(world, table.as_deref().unwrap_or("Airports"), &self.key).ok()
     }
 
-    /// Replaces the names in braces. Other braces stay, as those of JSON.
+    /// Replaces the names in braces. Other braces stay, as those of JSON. A replica is a letter, unless
+    /// names are applied.
     fn filled(&mut self, text: &str, key: String, world: &World) -> String {
         self.counter += u32::from(text.contains("{next}"));
         let value = |name: &str| match (name, name.strip_prefix("replica")) {
@@ -343,7 +355,7 @@ impl Player {
             ("next", _) => Some(self.counter.to_string()),
             (_, Some(number)) => {
                 let replicas = world.preference_lists().at(self.item(world)?.position);
-                Some(replicas.get(number.parse::<usize>().ok()?.checked_sub(1)?)?.to_string())
+                Some(text::name(replicas.get(number.parse::<usize>().ok()?.checked_sub(1)?)?))
             }
             _ => Some(Setting::named(name)?.get(world.config()).to_string()),
         };

@@ -99,6 +99,19 @@ fn a_change_of_an_exercise_runs_after_those_that_it_needs() {
 }
 
 #[test]
+fn a_button_adds_the_node_that_it_names_and_the_ring_shows_that_name() {
+    let [tokens, changes] = ["A:10 C:30 E:60", "add X at=55; add Y at=70"].map(encoded);
+    let attributes = format!("view=ring&tokens={tokens}&keys=25&item=Keys/25&changes={changes}");
+    let (player, session) =
+        &mut open(&attributes, "crash {replica1}\n# {replica1} is down.\nrestart B");
+    assert!(watch(player, session).contains(&"C is down.".to_owned()));
+    player.press(1, session);
+    player.finish(session);
+    let last = session.world().preference_lists().ring().vnodes().last().unwrap();
+    assert_eq!((&*last.token.to_string(), &*session.ring_names().node(last.node)), ("70", "Y"));
+}
+
+#[test]
 fn the_slider_for_time_goes_both_ways() {
     let (player, session) = &mut open("controls=time", SCRIPT);
     let [early, end, again] = [1_000.0, player.length_ms, 1_000.0].map(|ms| {

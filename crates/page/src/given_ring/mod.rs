@@ -7,11 +7,15 @@
 //!
 //! Must not depend on: the session, or any feature.
 
+mod joining;
 pub mod keys;
 mod names;
 mod nodes;
+mod shown;
+mod stored;
 
 pub use names::RingNames;
 pub use nodes::{Nodes, is_word_for_node};
+pub use stored::StoredNames;
 
 const DEGREES: char = '°';

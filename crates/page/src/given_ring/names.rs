@@ -53,7 +53,7 @@ impl RingNames {
     pub fn add(&mut self, name: Option<&str>, position: u32) -> NodeId {
         let name = match name {
             Some(name) => name.to_owned(),
-            None if self.are_positions => position.to_string(),
+            None if self.are_positions => self.position_name(position),
             None => self.next_name(),
         };
         self.nodes.push(name);

@@ -6,7 +6,7 @@ use ringscope_engine::base::{Error, NodeId, Result, heap_sort, joined, quoted};
 use ringscope_engine::ring::{MOST_NODES, NodeTokens, Positions, Ring, Vnode, Zone};
 
 /// In characters. A longer name would have no room in a picture.
-const LONGEST_NAME: usize = 12;
+pub(super) const LONGEST_NAME: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Nodes {

@@ -155,7 +155,7 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
     let words = match policy {
         Policy::Storage => text!("{node} stores {times} × the mean. {why}", node, times, why),
         _ if ink == Ink::Bad => {
-            let node = hot.map_or_else(|| node.to_string(), |it| counts::all(&it.owners));
+            let node = hot.map_or_else(|| text::name(node), |it| counts::all(&it.owners));
             match overload.is_none() && has_capacity(world) {
                 true => text!("A hot key puts the most load on {node}. {why}", node, why),
                 false => text!("A hot key overloads {node}. {why}", node, why),

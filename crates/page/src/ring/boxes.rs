@@ -43,6 +43,7 @@ impl Form {
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeBox {
     pub node: NodeId,
+    pub name: String,
     /// On a numbered ring, the position of its only token. It may be empty.
     pub position: String,
     /// Its part in what is shown, such as "replica 1". It may be empty.
@@ -76,6 +77,7 @@ impl NodeBox {
     pub(super) fn new(node: NodeId) -> Self {
         Self {
             node,
+            name: text::name(node),
             position: String::new(),
             role: String::new(),
             rows: Vec::new(),
@@ -98,7 +100,7 @@ impl NodeBox {
 
     /// The width of the disc with its name.
     pub fn badge_width(&self) -> f64 {
-        (width_of(&self.node.to_string(), Ink::Strong) + 6.0).max(2.0 * (DISC - PADDING))
+        (width_of(&self.name, Ink::Strong) + 6.0).max(2.0 * (DISC - PADDING))
     }
 
     /// The width of that disc and of the position after it.
@@ -268,16 +270,19 @@ pub(super) fn nodes(scene: &Scene) -> Vec<NodeBox> {
             rows.push(rows::load(load, (has_zones && !scene.names_zones).then_some(status.zone.0)));
         }
         if scene.names_zones {
-            let texts = [zones::name(status.zone), format!("z{}", status.zone.number())];
+            let short = text::names::given_zone(status.zone);
+            let short = short.unwrap_or_else(|| format!("z{}", status.zone.number()));
+            let texts = [zones::name(status.zone), short];
             rows.push(Row { texts, ..Row::new(Kind::Load, Tone::Plain, "") });
         }
         let token = only_token(scene.lists.ring(), node).filter(|_| !scene.is_stage);
+        let position = token.map(|it| it.to_string()).filter(|it| *it != text::name(node));
         let share = scene.board.as_ref().filter(|it| it.has_shares).and_then(|_| {
             let percent = (scene.lists.shares().first.get(node.index())? * 100.0).round() as u32;
             Some(text!("{percent}%", percent))
         });
         NodeBox {
-            position: share.or(token.map(|it| it.to_string())).unwrap_or_default(),
+            position: share.or(position).unwrap_or_default(),
             role,
             rows,
             vote: story.and_then(|story| vote(story, node)),
@@ -375,7 +380,7 @@ fn describe(
     parts.extend(replica.filter(|it| it.stale).map(|_| text!("stale").to_owned()));
     parts.extend(suspicion_words(node, &scene.nodes));
     if status.hints > 0 {
-        let words = |(owner, hints)| text!("hints for {owner}: {hints}", hints, owner);
+        let words = |(owner, hints): (NodeId, usize)| text!("hints for {owner}: {hints}", hints, owner);
         parts.extend(scene.hints_of(node).map(words));
     }
     if !status.clock.is_right() {

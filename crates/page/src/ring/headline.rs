@@ -267,9 +267,11 @@ fn of_news(session: &PageSession, scene: &Scene, event: &Event) -> Option<Status
             text!("Requests sent: {count}", count = counts::grouped(*asked as usize)),
         ),
         EventKind::Archived { news, .. } => of_archive(news),
-        EventKind::Skipped { why, .. } => {
-            Status::new(Tone::Bad, text!("Not all items were made up"), sentence(why))
-        }
+        EventKind::Skipped { why, .. } => Status::new(
+            Tone::Bad,
+            text!("Not all items were made up"),
+            sentence(&scene.names.explained(why.to_string())),
+        ),
         EventKind::Commanded(command) => match (&**command, session.archive_failure(event)) {
             (Command::Archive(Archiving::Restore { name, .. }), Some(failure)) => {
                 of_archive(&ArchiveProgress::Failed { table: name.clone(), failure })
@@ -324,9 +326,11 @@ fn of_note(scene: &Scene, node: NodeId, note: &Note) -> Option<Status> {
             let title = text!("{change}: complete", change = title(change));
             Status::new(Tone::Good, title, text!("Old copies are deleted in the background."))
         }
-        Note::Agreed { turn, .. } => {
-            Status::new(Tone::Warn, text!("The ring did not change"), sentence(turn))
-        }
+        Note::Agreed { turn, .. } => Status::new(
+            Tone::Warn,
+            text!("The ring did not change"),
+            sentence(&scene.names.explained(turn.to_string())),
+        ),
         Note::Partition { partition, news } => match news {
             News::Elected { wait, .. } if wait.0 > 0 => Status::new(
                 Tone::Warn,

@@ -133,6 +133,7 @@ impl Layout {
 
     /// `lit`: the parts of the ring whose items get their names first.
     pub fn of(scene: &Scene, size: [u32; 2], lit: &[Span]) -> Self {
+        let _names = scene.names.apply();
         let zoom = match scene.is_stage && scene.is_played() {
             true => (f64::from(size[0]) / GAME_ROOM[0]).min(f64::from(size[1]) / GAME_ROOM[1]),
             false => 1.0,

@@ -187,7 +187,8 @@ fn place_ranks(layout: &mut Layout, focus: &Focus, has_numbers: bool) {
         let Verdict::Owner { place } = step.verdict else { continue };
         let (node, number) = (step.vnode.node, place + 1);
         let first = ahead(focus, step).max(layout.ranks.last().map_or(0.0, |it| it.turn));
-        let texts = [format!("{number} {node}"), number.to_string(), node.to_string()];
+        let name = text::name(node);
+        let texts = [format!("{number} {name}"), number.to_string(), name];
         let texts = if has_numbers { &texts[..2] } else { &texts[2..] };
         let rank = texts.iter().find_map(|text| {
             let size = [(width_of(text, Ink::Strong) + 5.0).max(RANK), RANK];
@@ -210,7 +211,7 @@ fn place_arcs(layout: &mut Layout, scene: &Scene) {
     for (at, vnode) in ring.vnodes().iter().enumerate() {
         let text = match scene.partitions.get(at) {
             Some(partition) if scene.has_ranges() => partition.to_string(),
-            None if scene.has_secret() => vnode.node.to_string(),
+            None if scene.has_secret() => text::name(vnode.node),
             _ => return,
         };
         let (subject, ink, arc) = (Subject::Arc, Ink::Strong, ring.width(at));

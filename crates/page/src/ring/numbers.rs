@@ -7,6 +7,7 @@ use super::names::{Name, Subject, name};
 use super::scene::Scene;
 use crate::drawing::geometry::{CENTRE, Rect, at_turn};
 use crate::drawing::picture::{Ink, LINE, width_of};
+use crate::text;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::ring::{Positions, Ring, Token};
 
@@ -49,8 +50,9 @@ pub(super) fn place_tokens(layout: &mut Layout, scene: &Scene) {
     let is_numbered = layout.positions.is_some() && ring.vnodes().len() <= MOST_NUMBERS;
     for vnode in ring.vnodes().iter().filter(|_| is_numbered) {
         let has_box = layout.node(vnode.node).is_some_and(|it| it.form.is_some());
-        let (text, ink, turn) =
-            (format!("{} {}", vnode.node, vnode.token), Ink::Node(vnode.node), vnode.token.turn());
+        let (node, position) = (text::name(vnode.node), vnode.token.to_string());
+        let text = if node == position { node } else { format!("{node} {position}") };
+        let (ink, turn) = (Ink::Node(vnode.node), vnode.token.turn());
         if has_box && only_token(ring, vnode.node).is_some() {
             continue;
         }

@@ -325,8 +325,8 @@ pub fn badges(status: &NodeStatus, scene: &Scene, hints_on_card: usize) -> Vec<R
 fn hints_text(status: &NodeStatus, scene: &Scene) -> String {
     let owners: Vec<NodeId> = scene.hints_of(status.node).map(|(owner, _)| owner).collect();
     let owners = match owners.as_slice() {
-        [one] => one.to_string(),
-        [one, other] => format!("{one}, {other}"),
+        [one] => text::name(one),
+        [one, other] => counts::names(&[*one, *other]),
         several => counts::nodes(several.len()),
     };
     match status.hints {

@@ -12,6 +12,7 @@ use crate::cluster::faults::Faults;
 use crate::cluster::ownership::{ChangeInProgress, OwnershipChanges};
 use crate::drawing::clients::{Clients, is_load};
 use crate::drawing::seats::Seats;
+use crate::given_ring::RingNames;
 use crate::item::{ItemState, count_on};
 use crate::load::activity::per_second;
 use crate::load::balancer::{destination, latest_step};
@@ -121,6 +122,8 @@ pub struct Scene {
     /// The number of the cluster on this page. A change redraws the whole ring.
     pub cluster: u64,
     pub capabilities: &'static [Capability],
+    /// The reader's names for its nodes and zones.
+    pub names: Rc<RingNames>,
     pub nodes: Vec<NodeStatus>,
     pub trouble: Faults,
     /// The node that stores the hints, the replica that they are for, and their number.
@@ -229,6 +232,7 @@ impl Scene {
 
     /// Returns the scene to draw until the next event.
     pub fn of(session: &PageSession) -> Self {
+        let _names = session.ring_names().apply();
         let (world, board) = (session.world(), session.board());
         let mut focus = session.focused_item().map(|key| Focus::of(world, key));
         if let (Some(focus), Some(Shows::Replicas(count))) = (&mut focus, board.map(|it| &it.shows))
@@ -278,6 +282,7 @@ impl Scene {
             item_counts: nodes.iter().map(|it| count_on(world, it.node)).collect(),
             item,
             cluster: session.cluster(),
+            names: Rc::clone(session.ring_names()),
             lists: session.ranges(),
             partitions: session.partitions(),
             capabilities: world.capabilities(),
@@ -298,6 +303,11 @@ impl Scene {
                 .filter(|_| world.has(Capability::Tokens))
                 .map(Rc::new),
         }
+    }
+
+    /// Says which node each letter of a command stands for. None if all names are letters.
+    pub fn letters(&self) -> Option<String> {
+        self.names.legend(self.nodes.len())
     }
 
     /// Positions of the nodes around the ring.

@@ -16,12 +16,12 @@ pub fn of(scene: &Scene) -> Vec<(Zone, bool)> {
 }
 
 pub fn name(zone: Zone) -> String {
-    text!("zone {number}", number = zone.number())
+    text::names::given_zone(zone).unwrap_or_else(|| text!("zone {number}", number = zone.number()))
 }
 
 /// Returns a button for each zone, which crashes its nodes or restarts them.
-pub fn switches(scene: &Scene, names: &RingNames) -> Vec<Offer> {
-    of(scene).into_iter().map(|(zone, is_down)| switch(zone, is_down, names)).collect()
+pub fn switches(scene: &Scene) -> Vec<Offer> {
+    of(scene).into_iter().map(|(zone, is_down)| switch(zone, is_down, &scene.names)).collect()
 }
 
 pub fn switch(zone: Zone, is_down: bool, names: &RingNames) -> Offer {

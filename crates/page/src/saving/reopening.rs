@@ -6,7 +6,8 @@
 
 use super::format::{self, Contents, Step};
 use super::recorder::Recorder;
-use super::summary::Listed;
+use super::summary::{Listed, Summary};
+use crate::given_ring::StoredNames;
 use crate::history::commands::readable;
 use crate::session::{PageSession, Until};
 use crate::share::{Run, Shown};
@@ -39,18 +40,23 @@ pub struct Reopened {
 }
 
 impl Reopening {
-    /// Opens the checkpoint.
+    /// Opens the checkpoint, with the names of its summary unless they are damaged.
     ///
     /// # Errors
     /// If it is damaged, or has a later format.
-    pub fn new(bytes: &[u8]) -> Result<Self> {
-        Self::by(World::open, bytes)
+    pub fn new(bytes: &[u8], summary: &Summary) -> Result<Self> {
+        Self::by(World::open, bytes, summary)
     }
 
-    pub(super) fn by(open: fn(&[u8]) -> Result<Opened>, bytes: &[u8]) -> Result<Self> {
+    pub(super) fn by(
+        open: fn(&[u8]) -> Result<Opened>,
+        bytes: &[u8],
+        summary: &Summary,
+    ) -> Result<Self> {
         let contents = format::read(bytes)?;
         let Opened { world, is_exact, digest, .. } = open(&contents.checkpoint.snapshot)?;
-        let session = PageSession::new(world);
+        let mut session = PageSession::new(world);
+        session.give_names(summary.names.as_ref().and_then(StoredNames::read).unwrap_or_default());
         let start = session.history().moment();
         let exact = is_exact.then_some(digest);
         Ok(Self { session, contents, exact, has_history: false, start, done: 0 })
@@ -58,7 +64,9 @@ impl Reopening {
 
     /// The run that led to the checkpoint, if it was saved.
     pub fn history(&self) -> Option<Run> {
-        Run::parse(self.contents.checkpoint.history.as_ref()?).ok()
+        let mut run = Run::parse(self.contents.checkpoint.history.as_ref()?).ok()?;
+        run.names.clone_from(self.session.ring_names());
+        Some(run)
     }
 
     /// Continues from the replay of that run, if it has the checkpoint's state. For another engine, the

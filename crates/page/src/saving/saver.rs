@@ -157,6 +157,7 @@ impl Saver {
             root = history.branch().root;
             Recorder::begin(history)
         });
+        summary.names = session.names_of(branch).and_then(|it| it.stored());
         summary.is_copy = !session.is_own_cluster(root);
         summary.address = self.address.filter(|_| root == BranchId(0));
         self.saved.extend(recorder.map(|recorder| Saved {
@@ -180,7 +181,9 @@ impl Saved {
         if occasion == Occasion::Command && self.recorder.end.commands == branch.end.commands {
             return;
         }
-        self.is_changed |= self.recorder.end != branch.end;
+        let names = session.names_of(branch.id).and_then(|it| it.stored());
+        self.is_changed |= self.recorder.end != branch.end || self.listed.summary.names != names;
+        self.listed.summary.names = names;
         if session.history().branch().id == branch.id {
             let before = self.listed.summary.clone();
             self.listed.summary.describe_shown(session);

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::given_ring::StoredNames;
 use crate::history::commands::readable;
 use crate::session::pace::Speed;
 use crate::session::{Action, PageSession, titles};
@@ -38,6 +39,9 @@ pub struct Summary {
     current_table: String,
     speed: String,
     is_paused: bool,
+    /// The reader's names for nodes and zones.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) names: Option<StoredNames>,
 }
 
 impl Summary {

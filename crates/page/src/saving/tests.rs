@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use proptest::prelude::*;
 
 use super::*;
+use crate::cluster::own_ring::OwnRing;
 use crate::item::{keys_of, newest};
 use crate::session::pace::Speed;
 use crate::session::{Action, PageSession, opening};
@@ -33,7 +34,7 @@ impl Tab {
         (listed, bytes): &(Listed, Vec<u8>),
         page: &str,
     ) -> Result<Self> {
-        let mut reopening = Reopening::by(open, bytes)?;
+        let mut reopening = Reopening::by(open, bytes, &listed.summary)?;
         if let Some(run) = reopening.history() {
             let mut replay = Replay::new(run, None)?;
             replay.go_on(&mut || true)?;
@@ -215,7 +216,7 @@ fn playback_continues_at_the_time_of_a_checkpoint_without_history() {
     let (mut tab, mut database) = (Tab::new(), Database::new());
     tab.act("put T a '{}'; run 2s").save(&mut database, Occasion::Rest);
     let (listed, bytes) = database[tab.id()].clone();
-    let (session, _) = Reopening::new(&bytes).unwrap().end(listed, bytes);
+    let (session, _) = Reopening::new(&bytes, &listed.summary).unwrap().end(listed, bytes);
     assert_eq!(session.cursor_us() as u64, tab.session.world().now().0);
 }
 
@@ -285,4 +286,25 @@ fn damage_is_reported_and_the_log_before_it_opens() {
     assert!(cut.items().len() == 2 && cut.notice.is_some_and(|it| it.contains("partly damaged")));
     cut.act("put T d '{}'").save(&mut database, Occasion::Rest);
     assert_eq!(database.len(), 2, "the original stays");
+}
+
+#[test]
+fn names_are_saved_with_their_cluster_and_damaged_ones_are_left_out() {
+    for occasion in [Occasion::Command, Occasion::Rest] {
+        let (mut tab, mut database) = (Tab::new(), Database::new());
+        let own = OwnRing { tokens: "A:10 C:45 E:72".into(), ..OwnRing::example() };
+        own.prepare(&mut tab.session).unwrap().take(&mut tab.session).unwrap();
+        tab.act("crash B").save(&mut database, occasion);
+        tab.act("restart B").session.name_next_node("Y").unwrap();
+        tab.act("add at=55; run 20s").save(&mut database, occasion);
+        let (listed, bytes) = database[tab.id()].clone();
+        let names = |summary: &str| {
+            let saved = (Listed::read(listed.id.clone(), summary), bytes.clone());
+            let session = Tab::open_by(World::open, &saved, "second").unwrap().session;
+            session.ring_names().nodes(session.world().preference_lists().members()).join(" ")
+        };
+        let summary = listed.summary.to_json();
+        assert_eq!(names(&summary), "A C E Y");
+        assert_eq!(names(&summary.replace("\"Y\"", "\"C\"")), "A B C D");
+    }
 }

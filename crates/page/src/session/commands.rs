@@ -79,11 +79,13 @@ impl PageSession {
                 }
                 Ok(act)
             }
-            Err(error) => {
+            Err(mut error) => {
+                error.message = self.ring_names().explained(error.message);
                 self.transcript.refuse(text, &error);
                 Err(error)
             }
         };
+        self.naming.for_node = None;
         self.catch_up_with_events();
         result
     }
@@ -176,7 +178,7 @@ impl PageSession {
         }
         let branch = self.history.branch().id;
         let table = table_used_by(&command);
-        let began = self.history.apply(command)?;
+        let began = self.apply_and_name(command)?;
         self.requests.table = table.or(self.requests.table.take());
         let is_numbered =
             matches!(self.requests.selected, Some(Selection::Request(_) | Selection::Message(_)));

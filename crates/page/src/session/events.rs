@@ -28,6 +28,8 @@ impl PageSession {
     /// Processes new events. Returns true if one of them is not routine.
     pub(super) fn catch_up_with_events(&mut self) -> bool {
         let followed = self.history.take_followed();
+        self.follow_names();
+        let _names = self.ring_names().apply();
         self.enter_followed(followed);
         let end = self.history.moment().events;
         let (mut next, mut has_news) = (std::mem::replace(&mut self.next_event, end), false);
@@ -118,7 +120,7 @@ impl PageSession {
                 if matches!(kind, EventKind::WorkloadEnded { .. }) {
                     self.announcement = format!("{}.", text!("Workload ended"));
                 } else if is_announced(kind) {
-                    self.announcement = format!("{kind}.");
+                    self.announcement = format!("{}.", self.event_words(kind));
                 }
             }
             _ => {}
@@ -135,6 +137,24 @@ impl PageSession {
         self.update_story(event, request, is_first);
         if let EventKind::Answered { request, answer, .. } = &event.kind {
             self.answer_call(*request, answer);
+        }
+    }
+
+    /// Words an event for screen readers. The rarer ones stay as the trace has them.
+    fn event_words(&self, kind: &EventKind) -> String {
+        match kind {
+            EventKind::Noted { node, note: Note::Suspects { peer, .. } } => {
+                text!("{node} suspects {peer}", node, peer)
+            }
+            EventKind::Noted { node, note: Note::Trusts { peer } } => {
+                text!("{node} trusts {peer} again", node, peer)
+            }
+            EventKind::Noted { node, note: Note::Rebuilt } => {
+                text!("{node} is rebuilt and votes again", node)
+            }
+            EventKind::Noted { node, note: Note::Rebuilding { .. } }
+            | EventKind::Wiped { node, .. } => text!("{node} has lost its disk", node),
+            _ => self.ring_names().explained(kind.to_string()),
         }
     }
 

@@ -18,6 +18,7 @@
 //! | `loading` | the loader of sample data or of a file |
 //! | `following` | the connection with the cluster of a server |
 //! | `ownership` | the progress of a change of ownership |
+//! | `naming` | the reader's names for nodes and zones |
 //! | `work` | the reader's own clusters, and the branches with their work |
 //! | [`motion`] | messages that are lost, delayed or redirected |
 //!
@@ -37,6 +38,7 @@ mod item;
 pub mod lines;
 mod loading;
 pub mod motion;
+mod naming;
 mod news;
 pub mod on_demand;
 pub mod opening;
@@ -74,7 +76,6 @@ pub(crate) use query::Journal;
 pub use query::{Position, Query, cursor};
 pub use replaying::Until;
 
-use crate::given_ring::RingNames;
 use crate::item::Failover;
 use crate::story::Story;
 use motion::AlteredMessages;
@@ -83,7 +84,6 @@ use ringscope_engine::base::{Duration, EventSeq, RequestId, SortedMap};
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::partition::{Partition, PartitionId};
 use ringscope_engine::protocol::Capability;
-use ringscope_engine::ring::Layout;
 use ringscope_engine::ring::PreferenceLists;
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
@@ -159,21 +159,10 @@ pub struct PageSession {
     pub(crate) is_figure: bool,
     /// Whether an exercise leaves out the nodes of its keys.
     pub(crate) hides_answer: bool,
-    /// The names that a lecturer has given to the ring with this layout.
-    pub given_names: (Layout, RingNames),
+    naming: naming::Naming,
 }
 
 impl PageSession {
-    /// The names of the nodes and zones of a numbered ring.
-    pub fn ring_names(&self) -> RingNames {
-        let (layout, names) = &self.given_names;
-        if *layout == self.world().initial_config().layout {
-            names.clone()
-        } else {
-            RingNames::default()
-        }
-    }
-
     pub fn new(world: World) -> Self {
         let mut session = Self {
             pace: Pace::new(world.network()),
@@ -214,7 +203,7 @@ impl PageSession {
             client_names: Vec::new(),
             is_figure: false,
             hides_answer: false,
-            given_names: Default::default(),
+            naming: naming::Naming::default(),
         };
         session.catch_up_with_events();
         session

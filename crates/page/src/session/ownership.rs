@@ -2,6 +2,7 @@
 
 use super::PageSession;
 use super::forecast::{Plan, begin_words, done_words, moved_copies, positions, requested_change};
+use crate::text;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::{MessageKind, Note};
 use ringscope_engine::ring::{Change, ChangeStage, Epoch, PreferenceLists, TopologyChange};
@@ -75,10 +76,11 @@ impl PageSession {
                 Some(text)
             }
             TopologyChange::Cancelled(_) | TopologyChange::Refused { .. } => {
-                self.changes.outcome = Some(format!("{progress}."));
+                self.changes.outcome =
+                    Some(self.ring_names().explained(progress.to_string()) + ".");
                 self.changes.outcome.clone()
             }
-            TopologyChange::Left(_) => Some(format!("{progress}.")),
+            TopologyChange::Left(node) => Some(text!("{node} has left.", node)),
             _ => None,
         }
     }

@@ -223,6 +223,7 @@ impl PageSession {
 
     /// Updates the page after the cursor moved. Requests are rebuilt from the events before it.
     pub(super) fn arrive(&mut self) {
+        self.follow_names();
         (self.line, self.demo, self.table.replay) = (None, None, None);
         let moment = self.history.moment();
         let now = moment.events;

@@ -25,7 +25,7 @@
 //! A run that continues a snapshot has the snapshot in its link, and the first line of its steps is
 //! empty. If that is too long for a link, the user exports a file instead.
 //!
-//! That is format 4. Formats 1 to 3 have the engine's digests of trace and state instead, which change
+//! That is format 4. In format 5, the reader's names for nodes and zones follow the snapshot. Formats 1 to 3 have the engine's digests of trace and state instead, which change
 //! with the version, and only format 3 has a snapshot. Saved clusters and places in lessons use these,
 //! since their digests need no replay.
 //!
@@ -46,6 +46,7 @@ pub use record::{record, record_exactly};
 pub(crate) use replay::continue_on;
 pub use replay::{Replay, Shown, replay_on};
 
+use crate::given_ring::RingNames;
 use crate::session::PageSession;
 use ringscope_engine::base::{Digest, Result};
 use ringscope_engine::travel::History;
@@ -62,6 +63,8 @@ pub struct Run {
     digests: Digests,
     origin: Origin,
     steps: Vec<Step>,
+    /// The reader's names for nodes and zones.
+    pub(crate) names: RingNames,
 }
 
 impl Run {

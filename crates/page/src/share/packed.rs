@@ -14,6 +14,7 @@ use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUT
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 
 use super::{Action, Digests, Gap, Origin, Run, Step};
+use crate::given_ring::{RingNames, StoredNames};
 use crate::text;
 use ringscope_engine::base::{Digest, Error, Result};
 
@@ -25,6 +26,8 @@ const WITH_DATA: u8 = 2;
 const WITH_SNAPSHOT: u8 = 3;
 /// The digest is that of the results, and the snapshot is optional.
 const WITH_RESULTS: u8 = 4;
+/// As format 4, with the names of nodes and zones between the head and the steps.
+const WITH_NAMES: u8 = 5;
 
 /// Maximum length of a link, in characters. Browsers and mail programs cut longer ones.
 const MAX_LINK_LENGTH: usize = 100_000;
@@ -66,7 +69,7 @@ impl Head {
 
     /// Reads a head of this format, and returns it with the bytes after it.
     fn take(format: u8, bytes: &[u8]) -> Option<(Self, &[u8])> {
-        if format == WITH_RESULTS {
+        if format >= WITH_RESULTS {
             let ((version, results, gaps, snapshot), rest) =
                 postcard::take_from_bytes(bytes).ok()?;
             return Some((
@@ -102,6 +105,9 @@ impl Run {
         let gaps = self.steps.iter().map(gap).collect();
         let head = Head { version: self.version.clone(), digests: self.digests, gaps, snapshot };
         let mut bytes = head.to_bytes();
+        if let (WITH_NAMES, Some(names)) = (self.format(), self.names.stored()) {
+            bytes.extend(postcard::to_vec(&names).expect("memory suffices"));
+        }
         for step in &self.steps {
             script.push('\n');
             script += &step.action.to_text();
@@ -122,8 +128,10 @@ impl Run {
 
     fn format(&self) -> u8 {
         let keeps_items = self.steps.iter().any(|step| matches!(step.action, Action::Fill(_)));
+        let has_results = matches!(self.digests, Digests::Results(_));
         match &self.origin {
-            _ if matches!(self.digests, Digests::Results(_)) => WITH_RESULTS,
+            _ if has_results && self.names.are_own() => WITH_NAMES,
+            _ if has_results => WITH_RESULTS,
             Origin::Snapshot(_) => WITH_SNAPSHOT,
             Origin::Cluster(line) if keeps_items || line.contains(" data=") => WITH_DATA,
             Origin::Cluster(_) => FIRST_FORMAT,
@@ -142,8 +150,8 @@ impl Run {
         let link = BASE64.decode(text.trim()).map_err(|_| damaged())?;
         let format = link.first().copied().unwrap_or_default();
         match format {
-            FIRST_FORMAT..=WITH_RESULTS => {}
-            later if later > WITH_RESULTS && later < 32 => {
+            FIRST_FORMAT..=WITH_NAMES => {}
+            later if later > WITH_NAMES && later < 32 => {
                 return Err(Error::invalid(text!(
                     "the link was created with a newer version of Ringscope: reload this page to \
                      update it"
@@ -156,6 +164,10 @@ impl Run {
             return Err(damaged());
         }
         let (head, rest) = Head::take(format, bytes).ok_or_else(damaged)?;
+        let (names, rest) = match format {
+            WITH_NAMES => take_names(rest).ok_or_else(damaged)?,
+            _ => (RingNames::default(), rest),
+        };
         let script = String::from_utf8(inflate(rest)?).map_err(|_| damaged())?;
         let mut lines = script.split('\n');
         let cluster = lines.next().unwrap_or_default().to_owned();
@@ -171,7 +183,7 @@ impl Run {
             })
             .collect();
         let steps = steps.filter(|steps| steps.len() == head.gaps.len()).ok_or_else(damaged)?;
-        Ok(Self { version: head.version, digests: head.digests, origin, steps })
+        Ok(Self { version: head.version, digests: head.digests, origin, steps, names })
     }
 }
 
@@ -206,6 +218,11 @@ impl Action {
             _ => return None,
         })
     }
+}
+
+fn take_names(bytes: &[u8]) -> Option<(RingNames, &[u8])> {
+    let (stored, rest) = postcard::take_from_bytes::<StoredNames>(bytes).ok()?;
+    Some((stored.read()?, rest))
 }
 
 fn check(bytes: &[u8]) -> [u8; CHECK] {
@@ -257,6 +274,26 @@ fn inflate(bytes: &[u8]) -> Result<Vec<u8>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_link_with_impossible_names_is_refused() {
+        let link = |nodes: &[String]| {
+            let head = Head {
+                version: "0.8.0".into(),
+                digests: Digests::Results([0; 8]),
+                gaps: Vec::new(),
+                snapshot: None,
+            };
+            let names = postcard::to_vec(&(nodes, ["r1"].as_slice(), false)).unwrap();
+            let bytes = [head.to_bytes(), names, deflate(b"cluster")].concat();
+            Run::parse(&BASE64.encode([&[WITH_NAMES][..], &check(&bytes), &bytes].concat()))
+        };
+        let numbered = |count: usize| Vec::from_iter((0..count).map(|it| format!("N{it}")));
+        assert_eq!(link(&numbered(200)).unwrap().names.count(), 200);
+        for nodes in [numbered(201), vec!["x".repeat(33)], vec![" ".into()], vec!["x".into(); 2]] {
+            assert!(link(&nodes).unwrap_err().message.contains("damaged"), "{nodes:?}");
+        }
+    }
 
     #[test]
     fn deflated_text_is_restored_and_bombs_are_refused() {

@@ -1,6 +1,7 @@
 //! Writes the run in the session as the steps of a link.
 
 use super::{Action, Digests, Gap, Origin, Run, Step};
+use crate::given_ring::RingNames;
 use crate::session::{LoadAction, LoadSpan, PageSession};
 use crate::text;
 use ringscope_engine::base::{Error, Result};
@@ -15,10 +16,14 @@ use ringscope_scenario::{command_line, log_head, quoted};
 /// # Errors
 /// If the cursor is in the middle of loading sample data.
 pub fn record(session: &PageSession) -> Result<Run> {
-    record_with(session, Digests::of_results)
+    Ok(Run {
+        names: RingNames::clone(session.ring_names()),
+        ..record_with(session, Digests::of_results)?
+    })
 }
 
-/// As [`record`], for a replay in the same version. It never has to repeat a part of the run.
+/// As [`record`], for a replay in the same version. It never has to repeat a part of the run, and has no
+/// names.
 ///
 /// # Errors
 /// As [`record`].
@@ -34,6 +39,7 @@ pub(crate) fn record_start(history: &History) -> Option<Run> {
         digests: Digests::Results(Default::default()),
         origin: Origin::Cluster(log_head(history.world())),
         steps: Vec::new(),
+        names: RingNames::default(),
     })
 }
 
@@ -87,6 +93,7 @@ fn record_from(
         digests: digests(session.history()),
         origin,
         steps: steps.done,
+        names: RingNames::default(),
     })
 }
 

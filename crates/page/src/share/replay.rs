@@ -58,8 +58,10 @@ impl Replay {
     /// # Errors
     /// If the link does not begin with a valid cluster command.
     pub fn new(run: Run, sample: Option<String>) -> Result<Self> {
+        let names = run.names.clone();
         let (world, player) = Player::new(run, sample)?;
         let mut session = PageSession::new(world);
+        session.give_names(names);
         session.set_playback(false);
         Ok(Self { session, player })
     }
@@ -95,8 +97,10 @@ impl Replay {
 /// # Errors
 /// As [`Replay::new`] and [`Replay::go_on`]. The session then shows the previous cluster.
 pub fn replay_on(session: &mut PageSession, run: Run, sample: Option<String>) -> Result<()> {
+    let names = run.names.clone();
     let (world, mut player) = Player::new(run, sample)?;
     session.replace(world);
+    session.give_names(names);
     player.go_on(session, &mut || true).inspect_err(|_| session.bring_back())?;
     go_to_cursor(session);
     session.mark_as_given();

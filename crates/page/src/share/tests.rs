@@ -183,6 +183,7 @@ fn run(cluster: &str, lines: &[&str]) -> Run {
         digests: Digests::Results([1; 8]),
         origin: Origin::Cluster(cluster.to_owned()),
         steps: lines.iter().map(step).collect(),
+        names: Default::default(),
     }
 }
 

@@ -116,6 +116,7 @@ fn listed(session: &PageSession, story: &Story) -> String {
 
 impl View {
     pub fn of(session: &PageSession) -> Self {
+        let _names = session.ring_names().apply();
         let world = session.world();
         let scene = Rc::new(Scene::of(session));
         let focused = session.story().map(|story| story.request);

@@ -92,7 +92,7 @@ impl ReplicaVote {
     /// Names the node that votes, and the owner that it replaces: `D`, or `D for B`.
     pub fn name(&self) -> String {
         match self.owner == self.replica {
-            true => self.replica.to_string(),
+            true => text::name(self.replica),
             false => text!("{replica} for {owner}", replica = self.replica, owner = self.owner),
         }
     }

@@ -273,6 +273,6 @@ fn repair_words(Repair { replicas, blocking, done }: &Repair) -> [Option<String>
 
 /// Returns the names of nodes and their number, if there are any.
 fn listed(nodes: impl Iterator<Item = NodeId>) -> Option<(String, usize)> {
-    let names: Vec<String> = nodes.map(|node| node.to_string()).collect();
+    let names: Vec<String> = nodes.map(text::name).collect();
     (!names.is_empty()).then(|| (names.join(", "), names.len()))
 }

@@ -44,7 +44,7 @@ pub fn list(names: &[String]) -> String {
 
 /// Joins the names of nodes as in a sentence.
 pub fn all(nodes: &[NodeId]) -> String {
-    list(&nodes.iter().map(NodeId::to_string).collect::<Vec<_>>())
+    list(&nodes.iter().map(text::name).collect::<Vec<_>>())
 }
 
 /// Writes a count with thousands separators: 2,013.
@@ -76,7 +76,7 @@ pub fn short(count: usize) -> String {
 /// Lists nodes as `A, B, C`. Long lists are shortened.
 pub fn names(nodes: &[NodeId]) -> String {
     const MAX_SHOWN: usize = 12;
-    let shown: Vec<String> = nodes.iter().take(MAX_SHOWN).map(NodeId::to_string).collect();
+    let shown: Vec<String> = nodes.iter().take(MAX_SHOWN).map(text::name).collect();
     match nodes.len() {
         0..=MAX_SHOWN => shown.join(", "),
         more => text!("{names} and {more} more", names = shown.join(", "), more = more - MAX_SHOWN),

@@ -18,6 +18,7 @@
 mod catalogue;
 pub mod counts;
 pub mod language;
+pub mod names;
 pub mod protocol;
 pub mod requests;
 
@@ -25,6 +26,7 @@ use std::cell::Cell;
 use std::fmt::{Display, Write};
 
 use catalogue::{Catalogue, translated};
+pub use names::name;
 
 /// A language other than English.
 struct Translation {
@@ -64,15 +66,18 @@ pub fn speak(code: &'static str, catalogue: Option<&str>) {
 }
 
 /// Returns a text in the user's language: `text!("Crash")`, or `text!("{node} is down", node)`. A
-/// placeholder can also be given as `node = expression`.
+/// placeholder can also be given as `node = expression`. A node appears with the reader's [name](names) for it.
 #[macro_export]
 macro_rules! text {
     ($english:literal) => { $crate::text::of($english) };
-    ($english:literal, $($name:ident $(= $value:expr)?),+ $(,)?) => {
-        $crate::text::filled($english, &[
-            $((stringify!($name), &$crate::text!(@ $name $(= $value)?))),+
-        ])
-    };
+    ($english:literal, $($name:ident $(= $value:expr)?),+ $(,)?) => {{
+        #[allow(unused_imports, reason = "a text may have only nodes")]
+        use $crate::text::names::Plain as _;
+        $crate::text::filled($english, &[$((
+            stringify!($name),
+            $crate::text::names::Placeholder(&$crate::text!(@ $name $(= $value)?)).shown(),
+        )),+])
+    }};
     (@ $name:ident) => { $name };
     (@ $name:ident = $value:expr) => { $value };
 }

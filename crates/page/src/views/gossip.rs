@@ -5,7 +5,7 @@ use super::Frame;
 use super::offer::Offer;
 use crate::cluster::node_state::phis;
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Ink, Picture, Sheet, around, band, width_of};
+use crate::drawing::picture::{Ink, Picture, Sheet, around, band, overhang, width_of};
 use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{Duration, NodeId, heap_sort, tenths};
@@ -130,21 +130,22 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
 }
 
 fn matrix(sheet: &mut Sheet, nodes: &[&NodeStatus], beliefs: &Beliefs) {
-    let width = ((sheet.width - HEAD) / nodes.len() as f64).min(84.0);
+    let left = HEAD + overhang();
+    let width = ((sheet.width - left) / nodes.len() as f64).min(84.0);
     let (head, kept) = (sheet.row(HEAD), 44.0 + 20.0 * (nodes.len() - 1).min(5) as f64);
     let height = sheet.share(nodes.len(), kept, [CELL, 44.0]);
     let (x, radius) =
-        (|at: usize| HEAD + (at as f64 + 0.5) * width, (width.min(height) / 2.0 - 0.5).min(13.0));
+        (|at: usize| left + (at as f64 + 0.5) * width, (width.min(height) / 2.0 - 0.5).min(13.0));
     for (row, judge) in nodes.iter().enumerate() {
         let y = sheet.row(height);
-        sheet.node(Point::new(x(row), head), radius, judge.node, is_running(judge));
+        sheet.node_within(width, Point::new(x(row), head), radius, judge.node, is_running(judge));
         sheet.node(Point::new(14.0, y), radius, judge.node, is_running(judge));
-        sheet.facts.columns.push(judge.node.to_string());
-        let mut facts = vec![judge.node.to_string()];
+        sheet.facts.columns.push(text::name(judge.node));
+        let mut facts = vec![text::name(judge.node)];
         if !is_running(judge) {
             let state = if judge.up { text!("paused") } else { text!("crashed") };
             sheet.card(
-                band(HEAD + 2.0, HEAD + nodes.len() as f64 * width - 2.0, y, height - 4.0),
+                band(left + 2.0, left + nodes.len() as f64 * width - 2.0, y, height - 4.0),
                 state,
                 Ink::Plain,
                 false,
@@ -180,15 +181,16 @@ fn suspicion(sheet: &mut Sheet, nodes: &[&NodeStatus], beliefs: &Beliefs, subjec
     let judges = nodes.iter().filter_map(|judge| Some((*judge, beliefs.of(judge, subject)?)));
     let judges: Vec<_> = judges.take(sheet.fitting_rows(15.0, 16.0).max(4)).collect();
     let (top, height) = (sheet.y, sheet.share(judges.len(), 16.0, [15.0, 26.0]));
-    let (threshold, length) = (THRESHOLD.hundredths(), (sheet.width - HEAD) * 0.66);
-    let x = |phi: u32| HEAD + 2.0 + length * (f64::from(phi) / f64::from(threshold)).min(1.25);
+    let left = HEAD + overhang();
+    let (threshold, length) = (THRESHOLD.hundredths(), (sheet.width - left) * 0.66);
+    let x = |phi: u32| left + 2.0 + length * (f64::from(phi) / f64::from(threshold)).min(1.25);
     for (judge, belief) in judges {
         let (y, phi) = (sheet.row(height), beliefs.phi(judge, subject));
-        sheet.centred(14.0, y, &judge.node.to_string(), Ink::Strong);
+        sheet.centred(14.0 + overhang() / 2.0, y, &text::name(judge.node), Ink::Strong);
         if belief == Belief::Down && phi < threshold {
-            sheet.left(HEAD, y, text!("connection refused"), Ink::Bad);
+            sheet.left(left, y, text!("connection refused"), Ink::Bad);
         } else {
-            sheet.bar(band(HEAD, x(phi), y, height * 0.6), belief.look().2, true);
+            sheet.bar(band(left, x(phi), y, height * 0.6), belief.look().2, true);
             sheet.right(y, &text::number(tenths(f64::from(phi) / 100.0)), Ink::Plain);
         }
     }

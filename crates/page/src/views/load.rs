@@ -4,7 +4,7 @@
 use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Ink, Picture, Shape, Sheet, band, width_of};
+use crate::drawing::picture::{Ink, Picture, Shape, Sheet, band, overhang, width_of};
 use crate::load::activity::{self, per_second};
 use crate::load::balancer::{Moves, Verdict, latest_verdict, times};
 use crate::load::hottest;
@@ -175,9 +175,9 @@ fn switch(world: &World) -> Offer {
 }
 
 fn heat_map(sheet: &mut Sheet, world: &World, rates: &Rates, served: &[u32], moves: &Moves) {
-    let before = rates.before(moves);
+    let (before, left) = (rates.before(moves), LEFT + overhang());
     let cell =
-        (sheet.width - LEFT - if before.is_some() { 2.0 * RIGHT } else { RIGHT }) / COLUMNS as f64;
+        (sheet.width - left - if before.is_some() { 2.0 * RIGHT } else { RIGHT }) / COLUMNS as f64;
     let peak = rates.rows.iter().flat_map(|(_, it)| it).fold(1.0, |peak, it| it.max(peak));
     let (label_y, top) = (sheet.y - MOVES_LABEL / 2.0, sheet.y);
     let height = sheet.share(rates.rows.len(), 230.0, [20.0, 36.0]);
@@ -185,7 +185,7 @@ fn heat_map(sheet: &mut Sheet, world: &World, rates: &Rates, served: &[u32], mov
         let y = sheet.row(height);
         sheet.node(Point::new(14.0, y), (height * 0.46).min(13.0), *node, world.is_up(*node));
         for (at, rate) in row.iter().enumerate() {
-            let (x, share) = (LEFT + at as f64 * cell, rate / peak);
+            let (x, share) = (left + at as f64 * cell, rate / peak);
             // Squared, so that a node with a third more load than the others stands out.
             sheet.add(Shape::Heat {
                 area: band(x, x + cell - 1.0, y, height - 4.0),
@@ -196,10 +196,10 @@ fn heat_map(sheet: &mut Sheet, world: &World, rates: &Rates, served: &[u32], mov
         let old = before.clone().map(|it| counts::short(latest(&row[it]).round() as usize));
         let rate = old.map_or_else(String::new, |it| text::number(it) + " → ") + &rate;
         sheet.right(y, &rate, Ink::Strong);
-        sheet.facts.add(&[node, &rate]);
+        sheet.facts.add(&[&text::name(node), &rate]);
     }
     let end = rates.start + Duration(rates.column.0 * COLUMNS as u64);
-    let x = |at: VirtualTime| LEFT + at.since(rates.start).0 as f64 / rates.column.0 as f64 * cell;
+    let x = |at: VirtualTime| left + at.since(rates.start).0 as f64 / rates.column.0 as f64 * cell;
     for (at, _) in moves.steps.iter().filter(|it| (rates.start..end).contains(&it.0)) {
         sheet.marker(x(*at), [top, sheet.y], Ink::Accent);
         sheet.centred(x(*at), label_y, text!("range moves"), Ink::Accent);

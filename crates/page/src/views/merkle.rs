@@ -9,7 +9,7 @@ use std::cell::OnceCell;
 use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{End, Ink, Picture, Sheet, around, band, width_of};
+use crate::drawing::picture::{End, Ink, Picture, Sheet, around, band, overhang, width_of};
 use crate::item::{Values, keep_last, newest, stored_items};
 use crate::session::{Journal, PageSession};
 use crate::text;
@@ -203,7 +203,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     };
     let [one, other] = trees.nodes;
     let mut sheet =
-        Sheet::new(frame.size, &[text!("Hash or item"), &one.to_string(), &other.to_string()]);
+        Sheet::new(frame.size, &[text!("Hash or item"), &text::name(one), &text::name(other)]);
     let is_repaired = |it: &Copies| {
         let now = Copies::of(world, trees.nodes, &it.key);
         // A tombstone is removed once all replicas have it.
@@ -272,7 +272,12 @@ fn tree(sheet: &mut Sheet, world: &World, trees: &Trees, side: usize, heights: [
         0 => Ink::Plain,
         _ => Ink::Good,
     };
-    sheet.node(Point::new(centre - cell / 2.0 - 18.0, heights[0]), 12.0, node, world.is_up(node));
+    sheet.node(
+        Point::new(centre - cell / 2.0 - 18.0 - overhang() / 2.0, heights[0]),
+        12.0,
+        node,
+        world.is_up(node),
+    );
     let [own, other] = trees.levels[0][0];
     let (verdict, ink) = if own == other {
         (text!("= equal roots"), Ink::Good)
@@ -297,7 +302,7 @@ fn tree(sheet: &mut Sheet, world: &World, trees: &Trees, side: usize, heights: [
                 sheet.line([parent, Point::new(at(place).x, heights[depth] - edge)], ink, true);
             }
             sheet.card(area, &digits(hashes[side]), ink, true);
-            sheet.spot(area, format!("{node}, {name}: {:016x}", hashes[side]), None);
+            sheet.spot(area, format!("{}, {name}: {:016x}", text::name(node), hashes[side]), None);
         }
         let [one, other] = level[trees.path[depth]].map(digits);
         if side == 0 {
@@ -345,7 +350,7 @@ fn items(
         sheet.entry(area, [&first.key.in_table(), &value], ink, first.held[side].is_some());
         sheet.spot(
             area,
-            format!("{}, {}: {value}", trees.nodes[side], first.key),
+            format!("{}, {}: {value}", text::name(trees.nodes[side]), first.key),
             Some(&first.key),
         );
         if let Some(end) = end.filter(|_| first.lacks(side)) {

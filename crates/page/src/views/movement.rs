@@ -6,7 +6,7 @@ use std::cell::OnceCell;
 use super::Frame;
 use super::offer::Offer;
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Ink, Picture, Progress, Sheet, band, width_of};
+use crate::drawing::picture::{Ink, Picture, Progress, Sheet, band, overhang, width_of};
 use crate::session::forecast::{moved_copies, positions, title};
 use crate::session::{Journal, PageSession};
 use crate::text;
@@ -139,7 +139,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
         let now = if is_over { 0 } else { frame.scene.item_counts[node.index()] };
         if !is_over || before > 0 {
             let [from, held, to] = [before, now, after].map(|it| text::number(grouped(it)));
-            sheet.facts.add(&[&node, &from, &held, &to]);
+            sheet.facts.add(&[&text::name(node), &from, &held, &to]);
             // Each figure has the count that the ring and the table of nodes show now.
             let figure = match underway {
                 None if now > after => {
@@ -222,7 +222,7 @@ fn at_rest(session: &PageSession, frame: &Frame) -> Picture {
         let (count, share) =
             (frame.scene.item_counts[node.index()], lists.shares().first[node.index()]);
         let [figure, percent] = [text::number(grouped(count)), percent(share)];
-        sheet.facts.add(&[&node, &figure, &percent]);
+        sheet.facts.add(&[&text::name(node), &figure, &percent]);
         items.push(Row { node, kept: count as f64, most: count as f64, figure });
         shares.push(Row { node, kept: share, most: share, figure: percent });
     }
@@ -274,25 +274,26 @@ fn bars(sheet: &mut Sheet, world: &World, rows: &[Row], even: f64, kept: f64) {
     let (top, height) = (sheet.y, sheet.share(rows.len(), kept + 16.0, [lowest, 34.0]));
     let figures = rows.iter().map(|it| width_of(&it.figure, Ink::Plain)).fold(0.0, f64::max);
     let longest = rows.iter().map(|it| it.most).fold(even.max(f64::EPSILON), f64::max);
-    let unit = (sheet.width - LEFT - figures - 10.0) / longest;
+    let left = LEFT + overhang();
+    let unit = (sheet.width - left - figures - 10.0) / longest;
     for Row { node, kept, most, figure } in rows {
         let y = sheet.row(height);
-        let area = |value: f64| band(LEFT, LEFT + value * unit, y, height * 0.6);
+        let area = |value: f64| band(left, left + value * unit, y, height * 0.6);
         if most > kept {
             sheet.bar(
-                band(LEFT + kept * unit, LEFT + most * unit, y, height * 0.6 - 1.0),
+                band(left + kept * unit, left + most * unit, y, height * 0.6 - 1.0),
                 Ink::Node(*node),
                 false,
             );
         }
         sheet.bar(area(*kept), Ink::Node(*node), true);
-        sheet.spot(area(*most), format!("{node}: {figure}"), None);
+        sheet.spot(area(*most), format!("{}: {figure}", text::name(node)), None);
         if height >= NAMED_ROW {
             sheet.node(Point::new(14.0, y), (height * 0.46).min(13.0), *node, world.is_up(*node));
             sheet.right(y, figure, Ink::Plain);
         }
     }
-    sheet.threshold(LEFT + even * unit, top, text!("even share"));
+    sheet.threshold(left + even * unit, top, text!("even share"));
 }
 
 /// Draws the ring share of these nodes before and after.
@@ -305,7 +306,7 @@ fn shares(sheet: &mut Sheet, world: &World, nodes: &[Row], copies: &Copies) {
     };
     let rows: Vec<Row> = nodes.iter().map(row).collect();
     for Row { node, figure, .. } in &rows {
-        sheet.facts.add(&[&format!("{} {node}", text!("Ring share")), figure]);
+        sheet.facts.add(&[&format!("{} {}", text!("Ring share"), text::name(node)), figure]);
     }
     sheet.heading(share_heading(world));
     bars(sheet, world, &rows, 1.0 / copies.members[1] as f64, 120.0);

@@ -2,7 +2,7 @@
 
 use super::Frame;
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Ink, Picture, Sheet};
+use crate::drawing::picture::{Ink, Picture, Sheet, overhang};
 use crate::load::traffic::charts::Charts;
 use crate::load::traffic::{self, controls, status};
 use crate::ring::queues::length_words;
@@ -51,15 +51,15 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
 /// A lesson shows this view instead of the ring, so it lists the queues of a few nodes in a row.
 fn queues(sheet: &mut Sheet, frame: &Frame) {
     let nodes = Vec::from_iter(frame.scene.seated().filter_map(|it| Some((it, it.queue?))));
-    let width = (sheet.width / nodes.len().max(1) as f64).min(2.0 * LEAST_QUEUE);
-    if nodes.is_empty() || width < LEAST_QUEUE {
+    let width = (sheet.width / nodes.len().max(1) as f64).min(2.0 * LEAST_QUEUE + overhang());
+    if nodes.is_empty() || width < LEAST_QUEUE + overhang() {
         return;
     }
     let y = sheet.row(28.0);
     for (place, (status, queue)) in (0..).zip(nodes) {
         let left = f64::from(place) * width;
-        sheet.node(Point::new(left + 10.0, y), 9.0, status.node, status.up);
+        sheet.node(Point::new(left + 10.0 + overhang() / 2.0, y), 9.0, status.node, status.up);
         let ink = if traffic::is_overloaded(queue) { Ink::Bad } else { Ink::Plain };
-        sheet.left(left + 22.0, y, &length_words(queue), ink);
+        sheet.left(left + 22.0 + overhang(), y, &length_words(queue), ink);
     }
 }

@@ -57,6 +57,7 @@ fn clock(version: &Version, world: &World) -> String {
     };
     context.insert(version.dot());
     let entries = context.spans().map(|(node, starts, first, last)| {
+        let node = text::name(node);
         let primes = "′".repeat(starts.0.clamp(1, 5) as usize - 1);
         match first {
             1 => format!("{node}{primes} {last}"),

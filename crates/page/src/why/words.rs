@@ -1,7 +1,9 @@
 //! The sentences of an explanation in the reader's language, and with the names that the pictures have.
 
 use std::fmt::Display;
+use std::rc::Rc;
 
+use crate::given_ring::RingNames;
 use crate::item::Values;
 use crate::session::PageSession;
 use crate::text;
@@ -18,6 +20,7 @@ pub struct Wording {
     pub values: Values,
     /// By client number.
     names: Vec<Option<String>>,
+    ring_names: Rc<RingNames>,
 }
 
 impl Wording {
@@ -31,7 +34,7 @@ impl Wording {
                 session.client_names.iter().map(|it| (it != "You").then(|| it.clone())).collect()
             }
         };
-        Self { values: Values::default(), names }
+        Self { values: Values::default(), names, ring_names: Rc::clone(session.ring_names()) }
     }
 
     /// Words a part of a sentence.
@@ -44,6 +47,14 @@ impl Wording {
     /// Words a sentence. It may begin with "the client".
     pub fn sentence(&self, phrase: &Phrase) -> String {
         let words = self.words(phrase);
+        // The reader's name for a node keeps its letter case.
+        let first = text::next_placeholder(text::of(phrase.english()));
+        let is_node = |name| {
+            phrase.words.iter().any(|it| matches!(it, (own, Word::Nodes(_)) if *own == name))
+        };
+        if first.is_some_and(|(before, name, _)| before.is_empty() && is_node(name)) {
+            return words;
+        }
         let mut rest = words.chars();
         rest.next().into_iter().flat_map(char::to_uppercase).chain(rest).collect()
     }
@@ -51,7 +62,7 @@ impl Wording {
     fn word(&self, word: &Word) -> String {
         match word {
             Word::Text(text) => text.clone(),
-            Word::Nodes(nodes) => counts::all(nodes),
+            Word::Nodes(nodes) => self.ring_names.all(nodes),
             Word::Client(client) => self.client(*client),
             Word::Span(span) => counts::span(*span),
             Word::Failure(failure) => reason(*failure),

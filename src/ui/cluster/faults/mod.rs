@@ -13,6 +13,7 @@ use crate::scenario::Line;
 use crate::ui::driver::Handle;
 use crate::ui::widgets::fields::{chosen, options, typed};
 use crate::ui::widgets::hooks::use_text;
+use crate::ui::widgets::links::letters;
 use crate::ui::widgets::{PanelProps, with_nodes};
 use network::{LinkForm, RegionForm, SplitForm};
 use node::NodeForm;
@@ -34,14 +35,15 @@ pub fn FaultsPanel(props: &PanelProps) -> Html {
         }
     });
     let view = &props.view;
-    let nodes = view.scene.seats();
+    let (nodes, names) = (view.scene.seats(), &view.scene.names);
+    let _names = names.apply();
     let regions: Vec<_> = view.scene.trouble.regions.iter().map(|(region, _)| *region).collect();
     html! {
         <>
             if !props.is_hidden { { in_force(view, &props.driver) } }
-            <NodeForm {nodes} act={act.clone()} />
-            <SplitForm {nodes} act={act.clone()} />
-            <LinkForm {nodes} act={act.clone()} />
+            <NodeForm {nodes} names={names.clone()} act={act.clone()} />
+            <SplitForm {nodes} names={names.clone()} act={act.clone()} />
+            <LinkForm {nodes} names={names.clone()} act={act.clone()} />
             <RequestForm sources={sources(view)} act={act.clone()} />
             if !regions.is_empty() { <RegionForm {regions} {act} /> }
             <label class="after">{ text!("When") }
@@ -113,6 +115,7 @@ fn in_force(view: &View, driver: &Handle) -> Html {
                         ]) }</span></li>
                     }) }
                 </ul>
+                { letters(&view.scene) }
             }
         </section>
     }

@@ -4,10 +4,12 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use super::node::FormProps;
-use super::{Seats, field, send, value};
+use super::{field, send, value};
 use crate::base::{Duration, Error, NodeId, Region, Result};
 use crate::scenario::{Line, NodeNames};
-use crate::ui::widgets::fields::{check, checkbox, chosen, edit, list, typed, unlabelled};
+use crate::ui::widgets::fields::{
+    check, checkbox, chosen, edit, list, node_choices, typed, unlabelled,
+};
 use crate::ui::widgets::hooks::{use_flag, use_text};
 use ringscope_page::text;
 
@@ -21,9 +23,11 @@ pub(super) fn SplitForm(props: &FormProps) -> Html {
     let peers = use_text("");
     let oneway = use_flag(false);
     let split = || {
-        let NodeNames(nodes) =
-            isolated.parse().map_err(|_| Error::invalid(text!("Choose the nodes to isolate")))?;
-        let from = if peers.trim().is_empty() { None } else { Some(value(&peers)?) };
+        let (nodes, peers) = (props.names.read_nodes(&isolated)?, props.names.read_nodes(&peers)?);
+        if nodes.is_empty() {
+            return Err(Error::invalid(text!("Choose the nodes to isolate")));
+        }
+        let from = (!peers.is_empty()).then_some(NodeNames(peers));
         Ok(Line::Split { nodes, from, oneway: oneway.then_some(true) })
     };
     html! {
@@ -33,8 +37,8 @@ pub(super) fn SplitForm(props: &FormProps) -> Html {
                 <p class="hint wide">
                     { text!("Lost messages produce no error. The sender only sees a timeout.") }
                 </p>
-                { chosen_nodes("split", text!("Isolate nodes"), &isolated, props.nodes) }
-                { chosen_nodes("from", text!("From (default: all other nodes)"), &peers, props.nodes) }
+                { chosen_nodes("split", text!("Isolate nodes"), &isolated, props) }
+                { chosen_nodes("from", text!("From (default: all other nodes)"), &peers, props) }
                 { check("split-oneway", &oneway, text!("One-way: only messages sent by the isolated nodes \
                    are lost")) }
                 <div class="buttons wide">
@@ -50,12 +54,12 @@ pub(super) fn SplitForm(props: &FormProps) -> Html {
     }
 }
 
-/// Chooses nodes. The state holds their names, separated by spaces.
+/// Chooses nodes. The state holds their names, separated by spaces or commas.
 fn chosen_nodes(
     id: &'static str,
     label: &'static str,
     state: &UseStateHandle<String>,
-    seats: Seats,
+    FormProps { nodes: seats, names, .. }: &FormProps,
 ) -> Html {
     if seats.count() > MAX_CHECKBOXES {
         return html! {
@@ -64,14 +68,14 @@ fn chosen_nodes(
             </label>
         };
     }
+    // The names may be those of an earlier cluster.
+    let chosen = names.read_nodes(state).unwrap_or_default();
     let choice = |node: NodeId| {
-        let name = node.to_string();
-        let set = edit(state, move |names, is_chosen: bool| {
-            let name = node.to_string();
-            let others = names.split(' ').filter(|other| !other.is_empty() && *other != name);
-            *names = Vec::from_iter(others.chain(is_chosen.then_some(&*name))).join(" ");
-        });
-        checkbox(&format!("{id}-{name}"), state.split(' ').any(|other| other == name), &name, set)
+        let mut toggled = Vec::from_iter(chosen.iter().copied().filter(|other| *other != node));
+        toggled.extend((!chosen.contains(&node)).then_some(node));
+        let toggled = names.nodes(&toggled).join(", ");
+        let set = edit(state, move |text, _: bool| text.clone_from(&toggled));
+        checkbox(&format!("{id}-{node}"), chosen.contains(&node), &names.node(node), set)
     };
     html! {
         <div class="node-choice wide" role="group" aria-label={label}>
@@ -106,7 +110,7 @@ pub(super) fn LinkForm(props: &FormProps) -> Html {
             oneway: (is_single && *oneway).then_some(true),
         })
     };
-    let nodes = unlabelled(props.nodes.nodes());
+    let nodes = node_choices(props.nodes.nodes(), &props.names);
     let any = std::iter::once((String::new(), text!("all").to_owned())).chain(nodes.clone());
     html! {
         <form class="fault-form">

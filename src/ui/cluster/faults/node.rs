@@ -1,18 +1,22 @@
 //! The form that causes and ends faults of one node.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::{Seats, field, send, value};
 use crate::base::{Error, NodeId, Result};
 use crate::scenario::Line;
-use crate::ui::widgets::fields::{chosen, options, unlabelled};
+use crate::ui::widgets::fields::{chosen, node_choices, options};
 use crate::ui::widgets::hooks::use_text;
+use ringscope_page::given_ring::RingNames;
 use ringscope_page::{later, text};
 
 #[derive(Properties, PartialEq)]
 pub(super) struct FormProps {
     /// The nodes to choose from.
     pub nodes: Seats,
+    pub names: Rc<RingNames>,
     /// Called with the command of a button, or with the error in a field.
     pub act: Callback<Result<Line>>,
 }
@@ -73,7 +77,7 @@ pub(super) fn NodeForm(props: &FormProps) -> Html {
                 </p>
                 <label class="after wide">{ text!("Node") }
                     <select id="fault-node" onchange={chosen(&node)}>
-                        { options(&node, unlabelled(props.nodes.nodes())) }
+                        { options(&node, node_choices(props.nodes.nodes(), &props.names)) }
                     </select>
                 </label>
                 <div class="buttons wide">{ for ACTIONS.map(action) }</div>

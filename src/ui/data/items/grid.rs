@@ -11,6 +11,7 @@ use crate::storage::ItemKey;
 use crate::ui::platform;
 use ringscope_page::data::items::{Column, Grid, MOST_COLUMNS, Note, Row, RowReplica};
 use ringscope_page::drawing::palette;
+use ringscope_page::given_ring::RingNames;
 use ringscope_page::text;
 
 /// The height of a row in CSS pixels, as in `www/style/grid.css`.
@@ -44,6 +45,7 @@ pub fn use_room(has_grid: bool) -> (NodeRef, usize) {
 pub struct Props {
     pub id: &'static str,
     pub grid: Rc<Grid>,
+    pub names: Rc<RingNames>,
     pub focus: Option<ItemKey>,
     /// The text in place of rows.
     pub nothing: &'static str,
@@ -58,6 +60,7 @@ pub struct Props {
 #[component]
 pub fn ItemGrid(props: &Props) -> Html {
     let (Props { id, grid, .. }, element) = (props, use_node_ref());
+    let _names = props.names.apply();
     let (scroller, top) = (element.clone(), grid.top as i32);
     use_effect_with(grid.moves, move |_| {
         let watcher = scroller.cast().and_then(|it| scroll_when_shown(it, top));
@@ -209,7 +212,7 @@ fn replica(replica: &RowReplica) -> Html {
         (false, false) => Some(text!("Node {node}: down", node)),
         (false, true) => Some(text!("Node {node}: down and stale", node)),
     };
-    html! { <i {class} {title} style={palette::style(node)}>{ node.to_string() }</i> }
+    html! { <i {class} {title} style={palette::style(node)}>{ text::name(node) }</i> }
 }
 
 /// The arrow keys, Home and End move the focus to another row, which may have to be drawn first.

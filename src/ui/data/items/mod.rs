@@ -141,7 +141,8 @@ impl Context {
         let on_edit = self.on(|context, key| context.edit(&key));
         let on_inspect = self.driver.on(|driver, key| driver.select(Some(Selection::Item(key))));
         let key = format!("{id} {}", self.schema.name);
-        html! { <grid::ItemGrid {key} {id} {grid} {focus} {nothing} {on_scroll} {on_toggle} {on_edit} {on_inspect} /> }
+        let names = Rc::clone(&self.view.scene.names);
+        html! { <grid::ItemGrid {key} {id} {grid} {names} {focus} {nothing} {on_scroll} {on_toggle} {on_edit} {on_inspect} /> }
     }
 }
 

@@ -27,6 +27,7 @@ const FILE_SIZE: [f64; 2] = [640.0, 400.0];
 #[component]
 pub(super) fn Traffic(props: &PanelProps) -> Html {
     let PanelProps { view, driver, .. } = props;
+    let _names = view.scene.names.apply();
     let (charts, is_running) =
         (driver.ask(Charts::of).map(std::rc::Rc::new), !view.workloads.is_empty());
     let is_balancing =

@@ -16,11 +16,13 @@ use crate::ui::platform;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::drawing::save_button;
 use crate::ui::widgets::fields::edit;
+use crate::ui::widgets::links::letters;
 use crate::ui::widgets::roving::rove;
 use list::EventList;
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::drawing::labels::shortened;
 use ringscope_page::drawing::palette;
+use ringscope_page::drawing::picture::name_within;
 use ringscope_page::session::Action;
 use ringscope_page::session::selection::selection;
 use ringscope_page::text;
@@ -45,6 +47,7 @@ struct Tip {
 #[component]
 pub fn Everything(props: &PanelProps) -> Html {
     let PanelProps { view, driver, .. } = props;
+    let _names = view.scene.names.apply();
     let elements = use_memo((), |()| Elements::default());
     let filter = use_state(Filter::default);
     let stretch = use_state(|| DEFAULT_STRETCH);
@@ -81,6 +84,7 @@ pub fn Everything(props: &PanelProps) -> Html {
                     <button class="trace-follow primary" onclick={follow}>{ text!("Follow current time") }</button>
                 }
             </div>
+            { letters(&view.scene) }
             <EventList view={view.clone()} driver={driver.clone()} scroller={elements.scroller.clone()} />
         </div>
     }
@@ -173,6 +177,12 @@ fn heads(frame: &Frame, filter: &UseStateHandle<Filter>, stretch: &UseStateHandl
             let brief = shortened(brief.unwrap_or(&name), if name.len() > 6 { 3 } else { 6 });
             return html! { <span class="trace-head is-client" {style} title={name}>{ brief }</span> };
         };
+        let name = text::name(node);
+        let label = if name == node.to_string() {
+            name
+        } else {
+            name_within(&name, frame.lanes.gap() - 12.0)
+        };
         let pressed = filter.has_node(node);
         let dimmed = filter.chooses_nodes() && !pressed;
         let style = format!("{style};{}", palette::style(node));
@@ -181,7 +191,7 @@ fn heads(frame: &Frame, filter: &UseStateHandle<Filter>, stretch: &UseStateHandl
         html! {
             <button class={classes!("trace-head", dimmed.then_some("is-dimmed"))} {style} {tabindex} {onclick}
                 aria-pressed={pressed.to_string()} title={text!("Show only events that involve {node}", node)}>
-                { node.to_string() }
+                { label }
             </button>
         }
     };

@@ -72,6 +72,7 @@ impl Feature for Screen {
     }
 
     fn paint(&self, session: &PageSession) {
+        let _names = session.ring_names().apply();
         self.change(|shown| shown.paint(session));
     }
 
@@ -242,6 +243,7 @@ impl Screen {
 
     /// The window, with the heads of its lanes.
     pub fn saved(&self) -> Option<Saved> {
+        let _names = self.driver.session().ring_names().apply();
         let Shown { picture, frame, scroller, width, .. } = &*self.shown()?;
         let left = f64::from(scroller.scroll_left());
         Some((vec![with_heads(picture.clone(), &frame.lanes, left, *width)], *width))

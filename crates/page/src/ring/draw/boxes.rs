@@ -123,7 +123,7 @@ fn button(it: &NodeBox, rect: Rect, own: &str) -> Element {
             true => rim.stroke("bad", 2.6),
             false => rim.stroke(own, if it.is_replica { 2.0 } else { 1.2 }),
         });
-    let name = |at, colour: &str| svg::text(at, &it.node.to_string(), Anchor::Middle, colour, true);
+    let name = |at, colour: &str| svg::text(at, &it.name, Anchor::Middle, colour, true);
     if it.form.is_none() {
         all.children
             .extend(has_name.then(|| name(rect.centre, if it.is_up { own } else { "muted" })));

@@ -61,8 +61,8 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let (lane, y) = (sheet.width / replicas.len() as f64, sheet.row(30.0));
     let lanes = || replicas.iter().enumerate().map(|(at, node)| (*node, (at as f64 + 0.5) * lane));
     for (node, x) in lanes() {
-        sheet.node(Point::new(x, y), (lane / 2.0).min(13.0), node, world.is_up(node));
-        sheet.facts.columns.push(node.to_string());
+        sheet.node_within(lane, Point::new(x, y), (lane / 2.0).min(13.0), node, world.is_up(node));
+        sheet.facts.columns.push(text::name(node));
     }
     let shown = &phases[phases.len().saturating_sub(sheet.fitting_rows(ROW, 0.0).max(4))..];
     let height = sheet.share(shown.len().max(6), 0.0, [ROW, 62.0]);

@@ -236,7 +236,7 @@ impl<'a> Room<'a> {
         let frame =
             Element::rect(area, 8.0).set("fill", "none").dashed(!is_up || self.is_cut_off(node));
         sheet.add(Shape::Element(frame.stroke(&own, if is_asked { 2.6 } else { 0.9 })));
-        sheet.node(Point::new(14.5, y), 10.0, node, is_up);
+        sheet.node_within(self.columns[0][0] - 4.0, Point::new(14.5, y), 10.0, node, is_up);
         if is_asked && self.width >= WIDE {
             sheet.left(29.0, y, text!("asked"), Ink::Accent);
         } else if self.is_cut_off(node) && self.width >= WIDE {

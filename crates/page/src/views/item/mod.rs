@@ -84,7 +84,7 @@ pub fn draw(session: &PageSession, &Frame { scene, size, .. }: &Frame) -> Pictur
     let facts = &mut view.sheet.facts;
     shown.iter().for_each(|(story, _)| facts.add(&[&story.title(), &story.words()]));
     for (node, held) in lanes.iter().filter_map(|it| Some((it.node, it.held.as_ref()?))) {
-        facts.add(&[&node, &item.value_of(held).long]);
+        facts.add(&[&text::name(node), &item.value_of(held).long]);
     }
     let key = shortened(&focus.key.to_string(), 40);
     let title = match &item.values.attribute {
@@ -219,7 +219,7 @@ impl View<'_> {
         self.sheet.row(self.sheet.height);
         for lane in self.lanes {
             let (node, x) = (lane.node, self.x(Address::Node(lane.node)));
-            self.sheet.node(Point::new(x, 16.0), 15.0, node, lane.up);
+            self.sheet.node_within(self.gap(), Point::new(x, 16.0), 15.0, node, lane.up);
             let Some(place) = lane.place.map(|place| place + 1) else { continue };
             let role = match self.scene.has(Capability::Log) {
                 true if self.item.leader == Some(node) => text!("leader").into(),

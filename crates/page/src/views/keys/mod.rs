@@ -87,6 +87,7 @@ pub fn for_print(session: &PageSession, size: [f64; 2], shows_answer: bool) -> P
 }
 
 fn picture(session: &PageSession, frame: &Frame, has_ring: bool, shows_answer: bool) -> Picture {
+    let _names = session.ring_names().apply();
     let Some(content) = Content::of(session, frame.scene, shows_answer) else {
         let mut picture = Picture::empty(
             text!("This ring has no numbers"),
@@ -150,7 +151,7 @@ fn offers(content: &Content, world: &World) -> Vec<Offer> {
         );
         Some(Offer::new(title, &format!("add {node} at={at}")))
     });
-    let mut switches = zones::switches(content.scene, &content.names).into_iter();
+    let mut switches = zones::switches(content.scene).into_iter();
     let restart = switches.clone().find(|it| it.commands[0].starts_with("restart"));
     add.into_iter().chain(restart.or_else(|| switches.nth(1)).or(remove)).collect()
 }
@@ -175,7 +176,7 @@ impl<'a> Content<'a> {
         Some(Self {
             scene,
             positions,
-            names: session.ring_names().completed(&ring),
+            names: session.ring_names().of_first(scene.nodes.len()),
             taken: latest.as_ref().map_or(Vec::new(), |it| taken(&it.1, &ring)),
             gone: match &latest {
                 Some((Change::Remove { node }, before)) => {

@@ -113,7 +113,7 @@ fn role(
         ReplicaRole::Candidate => (text!("candidate"), Ink::Warn),
         ReplicaRole::Follower => (text!("follower"), Ink::Strong),
     };
-    sheet.facts.add(&[node, &role, term, committed, &log.last().index]);
+    sheet.facts.add(&[&text::name(node), &role, term, committed, &log.last().index]);
     (role, ink)
 }
 

@@ -116,7 +116,7 @@ impl Diagram<'_> {
             self.sheet.text(Point::new(x, 34.0), Anchor::Middle, &names[0], Ink::Plain, AXIS + gap);
             return;
         };
-        self.sheet.node(head, (gap / 2.0).min(12.0), node, true);
+        self.sheet.node_within(gap, head, (gap / 2.0).min(12.0), node, true);
         if let Some(name) = names.iter().find(|it| width_of(it, Ink::Plain) < gap) {
             self.sheet.centred(x, 34.0, name, Ink::Plain);
         }
@@ -259,7 +259,7 @@ impl Diagram<'_> {
             let (Some(time), Some(mark)) = (ballot.at, Mark::of(ballot)) else { continue };
             let ink = mark.ink();
             let (lane, text) =
-                (self.at(Address::Node(coordinator), time), ballot.replica.to_string());
+                (self.at(Address::Node(coordinator), time), text::name(ballot.replica));
             let (width, mut place) = (width_of(&text, Ink::Strong) + 21.0, None);
             self.near(lane.y, &mut |sheet, y| {
                 let sides = [-1.0, 1.0].map(|it| Point::new(lane.x + it * (width / 2.0 + 7.0), y));

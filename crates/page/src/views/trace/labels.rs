@@ -2,6 +2,7 @@
 //! arrow, and a description when the pointer is over them.
 
 use super::layout::Layout;
+use crate::text::name;
 use ringscope_engine::base::{Duration, EventSeq, NodeId};
 use ringscope_engine::protocol::{Answer, Note, Vote};
 use ringscope_engine::sim::EventKind;
@@ -131,20 +132,20 @@ fn of_note(note: &Note, is_write: bool) -> (String, Tone) {
     let quorum = if is_write { 'W' } else { 'R' };
     match note {
         Note::Voted { replica, vote, .. } => match vote {
-            Vote::Counted => (format!("✓ {replica}"), Tone::Plain),
-            Vote::Late => (format!("✓ {replica}"), Tone::Quiet),
+            Vote::Counted => (format!("✓ {}", name(replica)), Tone::Plain),
+            Vote::Late => (format!("✓ {}", name(replica)), Tone::Quiet),
             Vote::Refused | Vote::Rebuilding | Vote::Preempted | Vote::Overloaded => {
-                (format!("✗ {replica}"), Tone::Bad)
+                (format!("✗ {}", name(replica)), Tone::Bad)
             }
-            Vote::TimedOut => (format!("… {replica}"), Tone::Bad),
+            Vote::TimedOut => (format!("… {}", name(replica)), Tone::Bad),
         },
         Note::Reached { needed, .. } => (format!("{quorum}={needed} ✓"), Tone::Good),
         Note::Missed { .. } => (format!("{quorum} ✗"), Tone::Bad),
         Note::Repairs { .. } => ("repairs".into(), Tone::Warn),
-        Note::KeepsHint { owner, .. } => (format!("for {owner}"), Tone::Warn),
-        Note::HandedOver { owner, .. } => (format!("sent {owner}"), Tone::Good),
-        Note::Suspects { peer, .. } => (format!("{peer}?"), Tone::Warn),
-        Note::Trusts { peer } => (format!("{peer} up"), Tone::Good),
+        Note::KeepsHint { owner, .. } => (format!("for {}", name(owner)), Tone::Warn),
+        Note::HandedOver { owner, .. } => (format!("sent {}", name(owner)), Tone::Good),
+        Note::Suspects { peer, .. } => (format!("{}?", name(peer)), Tone::Warn),
+        Note::Trusts { peer } => (format!("{} up", name(peer)), Tone::Good),
         Note::Rebuilding { .. } => ("rebuild".into(), Tone::Warn),
         Note::Rebuilt => ("rebuilt".into(), Tone::Good),
         Note::Proposes { .. } => ("propose".into(), Tone::Plain),

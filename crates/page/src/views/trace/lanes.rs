@@ -31,7 +31,7 @@ pub fn lane_name(who: Address) -> String {
     match who {
         Address::Client(client) if client.workload().is_some() => crate::text!("Load").into(),
         Address::Client(client) => client.to_string(),
-        Address::Node(node) => node.to_string(),
+        Address::Node(node) => crate::text::name(node),
     }
 }
 
@@ -52,6 +52,11 @@ impl Lanes {
         let room = width - axis - LEFT - clients.len() as f64 * CLIENT - RIGHT;
         let gap = (room / nodes.saturating_sub(1).max(1) as f64).clamp(LANE_LEAST, 150.0);
         Self { axis, gap, clients: clients.to_vec(), nodes }
+    }
+
+    /// The distance between the lanes of two nodes.
+    pub fn gap(&self) -> f64 {
+        self.gap
     }
 
     pub fn width(&self) -> f64 {

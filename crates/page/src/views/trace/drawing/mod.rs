@@ -131,7 +131,7 @@ pub fn with_heads(mut picture: Picture, lanes: &Lanes, left: f64, width: f64) ->
     for (who, x) in lanes.all().filter(|(_, x)| (lanes.axis..width).contains(&(x - left))) {
         let at = Point::new(x - left, HEAD / 2.0);
         match who {
-            Address::Node(node) => sheet.node(at, 11.0, node, true),
+            Address::Node(node) => sheet.node_within(lanes.gap(), at, 11.0, node, true),
             _ => drop(sheet.text(at, Anchor::Middle, &lane_name(who), Ink::Plain, 38.0)),
         }
     }
