@@ -17,8 +17,9 @@ use crate::ui::ring::suggestions::Suggestions;
 use crate::ui::widgets::fields::checkbox;
 use ringscope_page::later;
 use ringscope_page::lessons::BUILD;
+use ringscope_page::ring::scene::Scene;
 use ringscope_page::ring::suggestions::actions;
-use ringscope_page::session::{Action, Cue, cursor, is_game, lines};
+use ringscope_page::session::{Action, Cue, PageSession, cursor, is_game, lines};
 use ringscope_page::text;
 
 /// The attribute of the root element that turns shortcuts off.
@@ -164,7 +165,7 @@ fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool
 
 /// Runs an action of present mode. Returns false if the key has none.
 fn run_action(driver: &Handle, key: &str) -> bool {
-    let all = actions(&driver.view().scene);
+    let all = driver.ask(|session: &PageSession| actions(&Scene::of(session)));
     let Some(action) = all.iter().find(|action| action.key == key) else { return false };
     Suggestions::of(driver).follow(action);
     true

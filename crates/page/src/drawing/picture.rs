@@ -29,12 +29,17 @@ pub fn overhang() -> f64 {
     crate::text::names::widest(&|name| badge_width(name, RADIUS) - 2.0 * RADIUS)
 }
 
-/// Shortens a name for a disc of some width. It keeps its end, in which `Server 1` and `Server 2` differ.
+/// Shortens a name for a disc of some width. It keeps its number, so `Server12` becomes `Se…12`.
 pub fn name_within(name: &str, width: f64) -> String {
-    let ends = name.char_indices().skip(2).map(|(at, _)| format!("…{}", name[at..].trim_start()));
-    let mut labels = Vec::from_iter([name.to_owned()].into_iter().chain(ends));
-    let fitting = labels.iter().position(|it| badge_width(it, 0.0) <= width);
-    labels.swap_remove(fitting.unwrap_or(labels.len() - 1))
+    let stem = name.trim_end_matches(|it: char| it.is_ascii_digit());
+    let cuts = stem.char_indices().skip(1).map(|(at, _)| at);
+    let mut labels =
+        Vec::from_iter(cuts.map(|at| format!("{}…{}", &stem[..at], &name[stem.len()..])));
+    // An ellipsis is as wide as a letter.
+    labels.pop();
+    labels.push(name.to_owned());
+    let fitting = labels.iter().rposition(|it| badge_width(it, 0.0) <= width);
+    labels.swap_remove(fitting.unwrap_or(0))
 }
 
 /// The width of a node's disc of some radius, which a name of several letters stretches.

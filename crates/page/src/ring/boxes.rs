@@ -380,7 +380,8 @@ fn describe(
     parts.extend(replica.filter(|it| it.stale).map(|_| text!("stale").to_owned()));
     parts.extend(suspicion_words(node, &scene.nodes));
     if status.hints > 0 {
-        let words = |(owner, hints): (NodeId, usize)| text!("hints for {owner}: {hints}", hints, owner);
+        let words =
+            |(owner, hints): (NodeId, usize)| text!("hints for {owner}: {hints}", hints, owner);
         parts.extend(scene.hints_of(node).map(words));
     }
     if !status.clock.is_right() {

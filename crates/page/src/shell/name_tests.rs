@@ -4,7 +4,7 @@ use ringscope_engine::base::{ClientId, NodeId};
 
 use super::view::View;
 use crate::cluster::own_ring::OwnRing;
-use crate::drawing::picture::{Picture, Shape};
+use crate::drawing::picture::{Picture, Shape, name_within};
 use crate::drawing::{palette, svg};
 use crate::ring::draw::File;
 use crate::ring::layout::Layout;
@@ -113,7 +113,7 @@ fn no_text_of_the_page_names_a_node_by_its_letter() {
         "remove B",
         "run 20s",
         "set capacity=200",
-        "workload 3s rate=100 table=Carts",
+        "workload 3s rate=100 reads=100 table=Carts",
         "run 2s",
     ];
     for command in script {
@@ -217,4 +217,11 @@ fn a_link_has_the_names_also_of_nodes_that_join_later() {
     assert_eq!((&*names(&opened), opened.ring_names()), ("A C E", session.ring_names()));
     opened.go_to_end(opened.history().branch().id);
     assert_eq!(names(&opened), "A C E Süd");
+}
+
+#[test]
+fn a_shortened_name_keeps_its_start_and_its_number() {
+    let names = ["Johannesburg", "Server12", "N1", "1000", "Süd"];
+    assert_eq!(names.map(|it| name_within(it, 0.0)), ["J…", "S…12", "N1", "1000", "S…"]);
+    assert_eq!(names.map(|it| name_within(it, 200.0)), names);
 }

@@ -134,8 +134,9 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
 }
 
 fn offers(world: &World, table: &GlobalTable, isolated: Option<Region>) -> Vec<Offer> {
-    let isolate =
-        |region: Region| Offer::new(text!("Isolate {region}", region), &format!("isolate {region}"));
+    let isolate = |region: Region| {
+        Offer::new(text!("Isolate {region}", region), &format!("isolate {region}"))
+    };
     let mut offers = match isolated {
         Some(_) => vec![Offer::new(text!("Heal"), "heal")],
         None => table.voters().skip(1).take(2).map(isolate).collect(),

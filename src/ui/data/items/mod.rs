@@ -181,6 +181,7 @@ fn use_unwritten_item(driver: &Handle, key: Option<ItemKey>) {
 #[component]
 pub fn ItemsPanel(props: &PanelProps) -> Html {
     let PanelProps { view, driver, is_hidden } = props.clone();
+    let _names = view.scene.names.apply();
     let (states, update) = (use_mut_ref(States::new), use_force_update());
     let request = request::use_options();
     let schema = driver.ask(current_table).map(Rc::new);
