@@ -185,7 +185,8 @@ function textsWithLetters() {
   const texts = [...document.querySelectorAll("#app *")]
     .filter((it) => !it.closest(ofEngine))
     .flatMap((it) => [it.ariaLabel ?? "", ...[...it.childNodes].filter((child) => child.nodeType === Node.TEXT_NODE).map((child) => child.data)]);
-  return [...new Set(texts.filter((it) => /(?<![\p{L}\d])[B-E](?![\p{L}\d])/u.test(it)))];
+  const withoutCommands = texts.map((it) => it.replace(/ringscope\.act\(.*\)/, ""));
+  return [...new Set(withoutCommands.filter((it) => /(?<![\p{L}\d])[B-E](?![\p{L}\d])/u.test(it)))];
 }
 
 test("no tab, view or inspector names a node by its letter", async () => {

@@ -208,6 +208,7 @@ impl Why {
             return;
         };
         let Ok(request) = session.branch_off(|history| row.open(history)) else { return };
+        let _names = session.ring_names().apply();
         self.source = Some(Source {
             branch: *branch,
             request: explanation.request,
@@ -253,6 +254,7 @@ impl Why {
     }
 
     pub fn view(&self, session: &PageSession) -> WhyView {
+        let _names = session.ring_names().apply();
         let change = self.source.as_ref().map(|it| it.change.clone());
         let Shown { explanation, wording, rows, .. } = match &self.shown {
             Some(Ok(shown)) => shown,

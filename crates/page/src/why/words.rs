@@ -1,9 +1,7 @@
 //! The sentences of an explanation in the reader's language, and with the names that the pictures have.
 
 use std::fmt::Display;
-use std::rc::Rc;
 
-use crate::given_ring::RingNames;
 use crate::item::Values;
 use crate::session::PageSession;
 use crate::text;
@@ -20,7 +18,6 @@ pub struct Wording {
     pub values: Values,
     /// By client number.
     names: Vec<Option<String>>,
-    ring_names: Rc<RingNames>,
 }
 
 impl Wording {
@@ -34,7 +31,7 @@ impl Wording {
                 session.client_names.iter().map(|it| (it != "You").then(|| it.clone())).collect()
             }
         };
-        Self { values: Values::default(), names, ring_names: Rc::clone(session.ring_names()) }
+        Self { values: Values::default(), names }
     }
 
     /// Words a part of a sentence.
@@ -62,7 +59,7 @@ impl Wording {
     fn word(&self, word: &Word) -> String {
         match word {
             Word::Text(text) => text.clone(),
-            Word::Nodes(nodes) => self.ring_names.all(nodes),
+            Word::Nodes(nodes) => counts::all(nodes),
             Word::Client(client) => self.client(*client),
             Word::Span(span) => counts::span(*span),
             Word::Failure(failure) => reason(*failure),
