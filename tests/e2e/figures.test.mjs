@@ -129,6 +129,17 @@ test.main("the dialog after Save as SVG has the figure's style, and keeps its te
   await frame.locator("dialog").waitFor({ state: "detached" });
 });
 
+test.main("the page in one file offers no HTML that needs the site", async () => {
+  for (const [file, copies] of [["index.html", 2], ["ringscope.html", 0]]) {
+    const page = await newPage(browser, { home: site.url });
+    await page.goto(`${site.url}ringscope/${file}#panel=own-ring`);
+    await page.click("#create-ring");
+    await page.waitForSelector("#save-answer");
+    const texts = await page.locator("textarea").evaluateAll((all) => all.map((it) => it.value));
+    assert.equal(texts.filter((it) => /ring-figure\.js|figure\.html/.test(it)).length, copies, file);
+  }
+});
+
 test("a frame tells Canvas its height", async () => {
   const page = await visit(`<script>onmessage = ({ data }) => (window.told = data)</script>${recipe("As a frame")[0]}`);
   await says(page.frameLocator("iframe"), "Every read sees the write");

@@ -189,7 +189,8 @@ fn NumberedRing(PanelProps { view, driver, .. }: &PanelProps) -> Html {
                 <button type="button" id="save-answer" onclick={on_save_exercise(driver, true)}>{ text!("Save as SVG") }</button>
                 <button type="button" id="save-exercise" onclick={on_save_exercise(driver, false)}>{ text!("Save without the answer") }</button>
             </div>
-            if let Some(markup) = markup {
+            // The page in one file has neither `ring-figure.js` nor `figure.html` beside it.
+            if let Some(markup) = markup.filter(|_| !platform::is_one_file()) {
                 { check("own-hidden", &hides_answer, text!("Hide the answer until a student asks for it")) }
                 <CopyBlock id="own-html" name={text!("HTML for a course page")} rows="3" text={markup.element(folder)} />
                 <CopyBlock id="own-frame" name={text!("HTML iframe")} rows="2" text={markup.frame(folder)} />
