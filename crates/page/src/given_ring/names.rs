@@ -1,9 +1,13 @@
 //! The names of a ring's nodes and zones. The engine knows only letters and numbers.
 
+use super::nodes::LONGEST_NAME;
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{NodeId, joined};
 use ringscope_engine::ring::{Ring, Zone};
+
+/// The most words that have room in a name.
+const MOST_WORDS: usize = LONGEST_NAME.div_ceil(2);
 
 /// A node or a zone without a name has that of the engine.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -86,13 +90,14 @@ impl RingNames {
             return change.to_owned();
         };
         if *verb == "add" {
-            let name = rest.first().copied().filter(|it| !it.contains('='));
+            let name = joined(rest.iter().take_while(|it| !it.contains('=')), " ");
+            let name = Some(&*name).filter(|it| !it.is_empty());
             let position = rest.iter().find_map(|it| it.strip_prefix("at=")?.parse().ok());
             if name.is_none_or(|it| self.find(it).is_none()) {
                 self.add(name, position.unwrap_or_default());
             }
         }
-        let word = |word: &&str| match word.split_once('=') {
+        let word = |word: &String| match word.split_once('=') {
             Some(("zone", name))
                 if let Some(at) = self.zones.iter().position(|it| is_same(it, name)) =>
             {
@@ -109,17 +114,31 @@ impl RingNames {
             {
                 node.to_string()
             }
-            _ => (*word).to_owned(),
+            _ => word.clone(),
         };
-        joined([(*verb).to_owned()].into_iter().chain(rest.iter().map(word)), " ")
+        joined([(*verb).to_owned()].into_iter().chain(self.arguments(rest).iter().map(word)), " ")
     }
 
-    /// The reverse of [`Self::with_letters`]. A name of several words cannot be in a change.
+    /// Joins the words of each name that has several, also after `to=`.
+    fn arguments(&self, mut words: &[&str]) -> Vec<String> {
+        let mut arguments = Vec::new();
+        while !words.is_empty() {
+            let is_name = |count: &usize| {
+                self.find(words[..*count].join(" ").trim_start_matches("to=")).is_some()
+            };
+            let count = (2..=words.len().min(MOST_WORDS)).rev().find(is_name).unwrap_or(1);
+            arguments.push(words[..count].join(" "));
+            words = &words[count..];
+        }
+        arguments
+    }
+
+    /// The reverse of [`Self::with_letters`].
     pub fn with_names(&self, change: &str) -> String {
         let (verb, rest) = change.split_once(' ').unwrap_or((change, ""));
         let word = |word: &str| {
             let node = word.parse().ok().filter(|_| names_nodes(verb)).map(|it| self.node(it));
-            node.filter(|it| !it.contains(' ')).unwrap_or_else(|| word.to_owned())
+            node.unwrap_or_else(|| word.to_owned())
         };
         joined([verb.to_owned()].into_iter().chain(rest.split_whitespace().map(word)), " ")
     }

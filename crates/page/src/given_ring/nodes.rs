@@ -388,5 +388,10 @@ mod tests {
         assert_eq!(lettered, ["add C at=55 zone=2", "add at=60", "crash B D", "shift 4 to=5"]);
         assert_eq!(names.with_names("crash B D"), "crash N2 N8");
         assert_eq!(Nodes::read("4 21", "").unwrap().names.with_letters("remove 21"), "remove B");
+        let mut names = Nodes::read("Node 4, Node 21", "").unwrap().names;
+        let changes = ["add Node 9 at=9", "crash node 21 Node 9", "move 4 to=Node 21", "remove B"];
+        let lettered = changes.map(|it| names.with_letters(it));
+        assert_eq!(lettered, ["add C at=9", "crash B C", "move 4 to=B", "remove B"]);
+        assert_eq!(names.with_names("crash B C"), "crash Node 21 Node 9");
     }
 }
