@@ -87,7 +87,7 @@ impl Preview {
         let mut guesses =
             Vec::from_iter(all.filter_map(|(name, it)| Some((name, it.guess.as_ref()?))));
         guesses.dedup_by_key(|(_, guess)| guess.encoding);
-        let notice = |(name, guess)| {
+        let notice = |(name, guess): (&&str, &Guess)| {
             text!(
                 "{name}: {guess} If that is wrong, choose another encoding. For example, UTF-8 reads the other lines if they are valid.",
                 name,
