@@ -113,7 +113,12 @@ pub fn Card(CardProps { posed, act, is_alone }: &CardProps) -> Html {
         event.prevent_default();
         next.clone()
     });
-    let give_up = act.filter_reform(|event| (!is_repeated(&event)).then_some(Act::GiveUp));
+    let giving_up = act.clone();
+    let give_up = move |click| {
+        if !is_repeated(&click) {
+            giving_up.emit(Act::GiveUp);
+        }
+    };
     let make = act.reform(Act::Make);
     html! {
         <div class="exercise-room">
