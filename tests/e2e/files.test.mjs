@@ -182,8 +182,12 @@ test("a guessed encoding is named with a value that depends on it, and can be co
   await openLoaded(page);
   await choose(page, "towns.csv", Buffer.from("id;town\n1;\xA3\xF3d\x9F\n2;Wroc\xB3aw\n3;Gda\xF1sk\n", "latin1"));
   assert.match(await page.textContent(".import-guess"), /^towns\.csv: Line 2 is not UTF-8, so the encoding windows-1250 is a guess, which gives “Łódź”\./);
+  await page.fill("#import-table", "Cities");
+  await page.selectOption("#import-partition", { label: "id (string)" });
   await page.selectOption("#import-encoding", "windows-1252");
   await page.locator("#import-cells td", { hasText: "£ódŸ" }).waitFor();
+  const entered = [await page.inputValue("#import-table"), await page.textContent("#import-partition :checked")];
+  assert.deepEqual(entered, ["Cities", "id (string)"]);
   assert.equal(await page.locator(".import-guess").count(), 0);
   await page.setInputFiles("#choose-file", { name: "a.scenario", mimeType: "", buffer: Buffer.from(`put T a '{"city":"Orl\xE9ans"}'`, "latin1") });
   assert.match(await page.textContent("#encoding-guess"), /^a\.scenario: .*windows-1252 .*“Orléans”/);

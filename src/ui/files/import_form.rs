@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::entries::use_entry;
 use super::import_columns::{ImportColumns, type_name};
 use super::state::{Choice, Chosen};
 use crate::data::{KeyAttribute, TableSchema};
@@ -11,7 +12,7 @@ use crate::files::FixedTypes;
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::files::state::Files;
 use crate::ui::widgets::fields::{check, chosen, chosen_value, list, problem, typed};
-use crate::ui::widgets::hooks::{use_flag, use_message, use_text};
+use crate::ui::widgets::hooks::use_message;
 use ringscope_page::files::columns::{Columns, fixed_types};
 use ringscope_page::files::preview::{Correction, Preview};
 use ringscope_page::session::PageSession;
@@ -40,16 +41,17 @@ impl PartialEq for FormProps {
 /// table is new.
 #[component]
 pub fn ImportForm(props: &FormProps) -> Html {
-    let Chosen { preview, name, options, .. } = &*props.chosen;
+    let Chosen { preview, name, options, entries, .. } = &*props.chosen;
     let candidates = &preview.proposal.candidates;
     let text_of = |at: Option<usize>| {
         at.and_then(|at| preview.proposed_key(at)).map(ToString::to_string).unwrap_or_default()
     };
-    let table = use_text(&props.chosen.table);
-    let partition = use_text(&text_of(Some(preview.proposal.partition)));
-    let sort = use_text(&text_of(preview.proposal.sort));
-    let (stops, keeps) = (use_flag(false), use_flag(false));
-    let numbers = use_state(|| preview.numbers());
+    let table = use_entry(&entries.table, props.chosen.table.clone());
+    let partition = use_entry(&entries.partition, text_of(Some(preview.proposal.partition)));
+    let sort = use_entry(&entries.sort, text_of(preview.proposal.sort));
+    let (stops, keeps) = (use_entry(&entries.stops, false), use_entry(&entries.keeps, false));
+    let proposed_numbers = use_memo((), |()| preview.numbers());
+    let numbers = use_entry(&entries.numbers, proposed_numbers.to_vec());
     let error = use_message();
     let known = props.view.tables.iter().find(|schema| schema.name.as_str() == table.trim());
     let named = |text: &str| candidates.iter().find(|it| it.to_string() == text).cloned();

@@ -1,6 +1,7 @@
 //! Import and export. Only the drop zone is in the main file: the rest loads when it is first used.
 
 mod drop_zone;
+mod entries;
 mod export_dialog;
 mod folder;
 mod import_columns;

@@ -151,6 +151,9 @@ impl Correction {
         };
         let found = |what: String| {
             let label = match self.chosen(options).is_empty() {
+                true if self == Self::Encoding && about.guess.is_some() => {
+                    text!("{what} (a guess)", what)
+                }
                 true => text!("{what} (recognised)", what),
                 false => text!("as recognised").to_owned(),
             };
@@ -293,7 +296,7 @@ pub(super) mod tests {
         assert_eq!(
             Correction::ALL.map(|it| first(&options, it)),
             [
-                "windows-1252 (recognised)",
+                "windows-1252 (a guess)",
                 "semicolon (recognised)",
                 "line 3 (recognised)",
                 "1,5 (recognised)"

@@ -14,6 +14,7 @@ use crate::files::{
 use crate::scenario::quoted;
 use crate::travel::feed::RECORDING;
 use crate::ui::driver::{Driver, Feature};
+use crate::ui::files::entries::Entries;
 use crate::ui::files::folder::{Dropped, Given, files_in};
 use crate::ui::files::script::Scripts;
 use crate::ui::history::snapshots::Snapshots;
@@ -42,6 +43,7 @@ pub struct Chosen {
     pub preview: Preview,
     /// The tables whose items the files have, if there are several. One of them is chosen.
     pub tables: Vec<(Box<str>, u64)>,
+    pub entries: Rc<Entries>,
     /// Distinguishes previews with other settings.
     pub number: u32,
 }
@@ -321,7 +323,9 @@ impl Files {
         let described = described.filter(|it| it.is_named).map(|it| it.schema.name.as_str().into());
         let table = options.table.clone().or(table).or(in_file).or(described);
         let table = table.map_or_else(|| table_name(&without_accents(&own_name)), String::from);
-        let chosen = Chosen { files, options, name, table, preview, tables, number };
+        let earlier = self.state(|state| state.chosen.clone());
+        let entries = earlier.map(|earlier| Rc::clone(&earlier.entries)).unwrap_or_default();
+        let chosen = Chosen { files, options, name, table, preview, tables, entries, number };
         self.state.borrow_mut().chosen = Some(Rc::new(chosen));
         Ok(())
     }
