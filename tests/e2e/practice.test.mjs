@@ -179,6 +179,21 @@ test("exercises pass axe in German and in the dark theme, and a phone shows the 
   }
 });
 
+test("on a phone, each step of a large solution shows its event and its buttons", async () => {
+  const page = await opened("stamps events='P:>a,.,<f,. Q:<a,>b,.,. R:.,<b,>c,. S:.,.,<c,>d T:.,<d,>e,. U:.,.,<e,>f'", { viewport: NARROW });
+  const isOnTop = (element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return document.elementFromPoint(x + width / 2, y + height / 2) === element;
+  };
+  for (const mark of [0, 47, 2, 20]) {
+    await (mark === 0 ? page.click(".give-up") : page.locator(".exercise-mark").nth(mark).click());
+    await page.locator(".exercise-mark").nth(mark).and(page.locator("[aria-current]")).waitFor();
+    for (const shown of [".exercise-target.is-current", ".exercise-steps button:last-child"]) {
+      await page.waitForFunction(isOnTop, await page.$(shown));
+    }
+  }
+});
+
 test("a course page and a lesson show an exercise that keeps its given values", async () => {
   const page = await newPage(browser, { home: site.url, viewport: { width: 700, height: 800 } });
   const element = '<script src="ringscope/ring-scope.js" defer></script><ring-scope exercise="quorums n=7"></ring-scope>';

@@ -188,8 +188,10 @@ fn picture(posed: &Rc<dyn Posed>, make: &Callback<Move>) -> Html {
         let (picture, targets) = posed.attempt().picture(size);
         // The rows of the answer do the same for the keyboard.
         let control = |(at, (area, target)): (usize, (_, Target))| {
+            let is_current = posed.attempt().is_about(&target);
+            let class = classes!("exercise-target", is_current.then_some("is-current"));
             let onclick = make.reform(move |_| Move::Click(target.clone()));
-            (at.to_string(), area, html! { <i class="exercise-target" {onclick}></i> })
+            (at.to_string(), area, html! { <i {class} {onclick}></i> })
         };
         Drawn { picture, controls: targets.into_iter().enumerate().map(control).collect() }
     });
@@ -246,6 +248,12 @@ fn feedback(news: Option<&String>, attempt: &Attempt, is_alone: bool) -> Html {
     }
 }
 
+/// Whether a picture leaves too little of the window for the step below it.
+fn fills_window(board: &Element) -> bool {
+    let window = platform::document().document_element().map_or(0, |root| root.client_height());
+    3 * board.client_height() > 2 * window
+}
+
 /// Shows the next step of a part when the reader has had time for this one.
 #[hook]
 fn use_playback(attempt: &Attempt, act: &Callback<Act>) {
@@ -279,11 +287,14 @@ fn use_focus(attempt: &Attempt, form: &NodeRef) {
             } else if notice.is_some() {
                 platform::focus_on(find("input.is-current, .is-current button"));
             } else if explained.is_some() {
-                find(".exercise-row.is-current").inspect(platform::scroll_into_view);
-                find(".board").inspect(platform::scroll_into_view);
                 // A field or a button that had the focus may be gone.
                 if platform::is_nothing_focused() {
                     platform::focus_on(find("[type=submit]"));
+                }
+                find(".exercise-row.is-current").inspect(platform::scroll_into_view);
+                find(".board").inspect(platform::scroll_into_view);
+                if find(".board").is_some_and(|board| fills_window(&board)) {
+                    find(".exercise-target.is-current").inspect(platform::scroll_into_view);
                 }
             }
         },

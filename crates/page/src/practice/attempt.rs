@@ -215,6 +215,12 @@ impl Attempt {
         }
     }
 
+    /// Whether a target of the picture stands for the row of the current part.
+    pub fn is_about(&self, target: &Target) -> bool {
+        let parts = &self.exercise.parts;
+        matches!(target, Target::Part(part) if parts[*part].label == parts[self.part].label)
+    }
+
     pub fn shown_step(&self) -> Option<&Step> {
         self.exercise.solution.get(self.step?)
     }

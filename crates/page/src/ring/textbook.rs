@@ -114,7 +114,8 @@ impl<'a> Textbook<'a> {
     fn label(&self, vnode: &Vnode) -> [String; 3] {
         let (name, position) = (self.names.node(vnode.node), vnode.token.to_string());
         let zone = self.has_zones.then(|| self.names.zone(self.ring.zone(vnode.node)));
-        let position = if position == name { String::new() } else { position };
+        let is_in_name = name.rsplit(' ').next() == Some(&position);
+        let position = if is_in_name { String::new() } else { position };
         [name, position, zone.unwrap_or_default()]
     }
 
