@@ -141,7 +141,7 @@ pub fn handouts(
         "xml",
         text!("Save as Moodle XML"),
         text!(
-            "Each exercise gets a category. No question is on the paper: without a paper, set Variants to 0."
+            "Import it into a question bank. Each exercise gets a category, and no question is from the exam on paper."
         ),
     ];
     html! {
@@ -155,6 +155,9 @@ pub fn handouts(
             </ol></div>
             <h4>{ text!("Question bank") }</h4>
             { count("bank-questions", text!("Questions for each exercise"), &counts[1], stock.shortages_in_bank(size)) }
+            if stock.questions_in_all(size) < stock.questions_in_all(BankSize { variants: 0, ..size }) {
+                <small>{ text!("If you print no exam, set Variants to 0 to get more questions.") }</small>
+            }
             <small>{ text!("Questions in all: {count}", count = stock.questions_in_all(size)) }</small>
             <div class="lesson-list"><ol class="unmarked">
                 { output(bank, homework, async move |it| Ok(handout::moodle(&Stock::of(it)?, size)?.into())) }

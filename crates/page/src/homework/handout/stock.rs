@@ -128,11 +128,15 @@ impl Stock {
         taken
     }
 
+    fn of_kind(&self, kind: Kind) -> usize {
+        self.shelves.iter().filter(|shelf| shelf.kind == kind).count()
+    }
+
     /// Returns the exercises of so many variants, and those that are kept for paper in any case.
     fn on_paper(&self, variants: usize) -> BTreeSet<Look> {
         // Tasks of one kind may have the same exercises, and then share that half.
         let kept = Vec::from_iter(self.shelves.iter().map(|shelf| {
-            let rivals = self.shelves.iter().filter(|other| other.kind == shelf.kind).count();
+            let rivals = self.of_kind(shelf.kind);
             let share = if shelf.entries.len() == pool::MOST_LINES { 2 } else { 2 * rivals };
             (shelf.entries.len() / share).min(KEPT_FOR_PAPER).max(variants)
         }));
@@ -174,16 +178,21 @@ impl Stock {
     pub fn shortages_in_bank(&self, size: BankSize) -> Vec<String> {
         let sentence = |(shelf, questions): (&Shelf, Vec<&Entry>)| {
             let (task, count, all) = (&shelf.name, questions.len(), shelf.entries.len());
+            let is_alone = self.of_kind(shelf.kind) == 1;
             (count < size.questions).then(|| match count {
-                0 => text!(
-                    "{task} is not in the bank: the paper or another exercise has all its numbers.",
-                    task
-                ),
                 _ if count == all => text!("Questions for {task}: {count}. It has no other numbers.", task, count),
-                _ => text!(
-                    "Questions for {task}: {count}. Its other numbers are kept for paper, or are those of another exercise.",
+                0 if is_alone => text!("{task} is not in the bank, because the paper has all its numbers.", task),
+                _ if is_alone => text!(
+                    "Questions for {task}: {count} of its {all} sets of numbers. The others are kept for an exam on paper.",
                     task,
-                    count
+                    count,
+                    all
+                ),
+                _ => text!(
+                    "Questions for {task}: {count} of its {all} sets of numbers. The others are kept for an exam on paper, or go to another exercise of its kind.",
+                    task,
+                    count,
+                    all
                 ),
             })
         };
