@@ -499,8 +499,8 @@ test.main("the preview shows what will be stored, and each column has its own ty
   await page.click("#import-begin");
   assert.equal(await imported(page), "Items from Releases.csv: imported 2 of 2, rejected 0.");
   await page.keyboard.press("Escape");
-  await commands(page, `call GetItem '{"TableName":"Releases","Key":{"id":{"S":"4.10"}}}'`);
-  assert.match(await newest(page), /"price":\{"S":"4\.10"\},"size":\{"N":"2"\}/);
+  await commands(page, "get Releases 4.10");
+  assert.match(await newest(page), /"id":"4\.10","price":"4\.10","size":2/);
   assert.deepEqual(page.complaints, []);
 });
 
