@@ -13,8 +13,8 @@ import { argv } from "node:process";
 
 const [kept, ...files] = argv.slice(2);
 
-// Exactly the features that Rust's wasm32-unknown-unknown uses, and SIMD, which the crate bytecount enables. The
-// browsers of www/browsers.json have them. With all features, Binaryen writes imports that browsers reject.
+// Exactly the features that Rust's wasm32-unknown-unknown uses. With all features, Binaryen writes imports that
+// browsers reject.
 const { Features } = binaryen;
 const FEATURES =
   Features.BulkMemory |
@@ -24,7 +24,6 @@ const FEATURES =
   Features.Multivalue |
   Features.MutableGlobals |
   Features.SignExt |
-  Features.SIMD128 |
   Features.CallIndirectOverlong;
 
 // `-Oz`.
@@ -41,8 +40,9 @@ function optimised(input) {
   const module = binaryen.readBinary(input);
   module.setFeatures(FEATURES);
   module.optimize();
-  // If one library enables a feature, link-time optimisation uses it everywhere.
-  if (!module.validate()) throw new Error("the code needs more than FEATURES: add a feature only if the browsers of www/browsers.json have it");
+  // If one library enables SIMD, link-time optimisation uses it everywhere. WebKitGTK 2.50 cannot run that
+  // without its JIT compiler, which it needs to have switched off: docs/hosting.md.
+  if (!module.validate()) throw new Error("the code needs more than FEATURES: bytecount, for example, has SIMD after 0.6.4");
   // Functions compress better beside similar ones.
   module.runPasses(["reorder-functions-by-name"]);
   const output = module.emitBinary();
