@@ -24,16 +24,15 @@ test("the lint refuses newer features, also in files that are exempt from other 
   assert.deepEqual(await broken("www/style/base.css", "a { b:has(i) { width: round(100%, 2px) } }"), []);
 });
 
-test("the published build accepts SIMD, but not relaxed SIMD, which Safari lacks", (context) => {
+test("the published build refuses SIMD, which WebKitGTK cannot run without its JIT compiler", (context) => {
   const folder = mkdtempSync(join(tmpdir(), "ringscope-optimise-"));
   context.after(() => rmSync(folder, { recursive: true }));
-  const optimised = (instruction) => {
-    const [file, lanes] = [join(folder, "a.wasm"), "(i8x16.splat (local.get 0))"];
-    const body = `(i8x16.extract_lane_u 0 (${instruction} ${lanes} ${lanes}))`;
+  const [file, lanes] = [join(folder, "a.wasm"), "(i8x16.splat (local.get 0))"];
+  const optimised = (body) => {
     writeFileSync(file, binaryen.parseText(`(module (func (export "run") (param i32) (result i32) ${body}))`).emitBinary());
     execFileSync(process.execPath, ["xtask/optimise.mjs", join(folder, "kept"), file], { cwd, stdio: "pipe" });
     return new WebAssembly.Instance(new WebAssembly.Module(readFileSync(file))).exports;
   };
-  assert.equal(optimised("i8x16.add").run(21), 42);
-  assert.throws(() => optimised("i8x16.relaxed_swizzle"), /the code needs more than FEATURES/);
+  assert.equal(optimised("(i32.add (local.get 0) (local.get 0))").run(21), 42);
+  assert.throws(() => optimised(`(i8x16.extract_lane_u 0 (i8x16.add ${lanes} ${lanes}))`), /the code needs more than FEATURES/);
 });
