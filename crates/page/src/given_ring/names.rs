@@ -116,21 +116,8 @@ impl RingNames {
             }
             _ => word.clone(),
         };
-        joined([(*verb).to_owned()].into_iter().chain(self.arguments(rest).iter().map(word)), " ")
-    }
-
-    /// Joins the words of each name that has several, also after `to=`.
-    fn arguments(&self, mut words: &[&str]) -> Vec<String> {
-        let mut arguments = Vec::new();
-        while !words.is_empty() {
-            let is_name = |count: &usize| {
-                self.find(words[..*count].join(" ").trim_start_matches("to=")).is_some()
-            };
-            let count = (2..=words.len().min(MOST_WORDS)).rev().find(is_name).unwrap_or(1);
-            arguments.push(words[..count].join(" "));
-            words = &words[count..];
-        }
-        arguments
+        let arguments = join_names(rest, |it| self.find(it.trim_start_matches("to=")).is_some());
+        joined([(*verb).to_owned()].into_iter().chain(arguments.iter().map(word)), " ")
     }
 
     /// The reverse of [`Self::with_letters`].
@@ -142,6 +129,19 @@ impl RingNames {
         };
         joined([verb.to_owned()].into_iter().chain(rest.split_whitespace().map(word)), " ")
     }
+}
+
+/// Joins the words of each name that has several, and leaves the other words single. The longest name wins.
+pub(super) fn join_names(mut words: &[&str], is_name: impl Fn(&str) -> bool) -> Vec<String> {
+    let mut pieces = Vec::new();
+    while !words.is_empty() {
+        let first = |count: usize| words[..count].join(" ");
+        let longest = (2..=words.len().min(MOST_WORDS)).rev().find(|it| is_name(&first(*it)));
+        let count = longest.unwrap_or(1);
+        pieces.push(first(count));
+        words = &words[count..];
+    }
+    pieces
 }
 
 /// Whether the plain arguments of a command are nodes, and not positions.

@@ -1,5 +1,6 @@
 //! The nodes of a numbered ring with their tokens and zones, as people write them.
 
+use super::names::join_names;
 use super::{DEGREES, RingNames};
 use crate::text;
 use ringscope_engine::base::{Error, NodeId, Result, heap_sort, joined, quoted};
@@ -128,19 +129,12 @@ impl Nodes {
         )
     }
 
-    /// Finds the nodes of a list of words, in which a name can have two words.
+    /// Finds the nodes of a list of words, in which a name can have several.
     ///
     /// # Errors
     /// If a word belongs to no name.
-    pub fn find_all(&self, mut words: &[&str]) -> Result<Vec<NodeId>> {
-        let mut nodes = Vec::new();
-        while let [first, rest @ ..] = words {
-            let of_two =
-                rest.first().and_then(|second| self.find(&format!("{first} {second}")).ok());
-            nodes.push(of_two.map_or_else(|| self.find(first), Ok)?);
-            words = &rest[usize::from(of_two.is_some())..];
-        }
-        Ok(nodes)
+    pub fn find_all(&self, words: &[&str]) -> Result<Vec<NodeId>> {
+        join_names(words, |it| self.find(it).is_ok()).iter().map(|it| self.find(it)).collect()
     }
 
     /// Returns the name for a position, if all nodes have one word and their position as their name: `Node 12`.

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::RingNames;
+use super::names::join_names;
 use crate::text;
 use crate::text::names::{Applied, Names};
 use ringscope_engine::base::{Error, NodeId, Result, joined};
@@ -38,18 +39,13 @@ impl RingNames {
         if self.nodes.is_empty() {
             return words.into_iter().map(str::parse).collect();
         }
-        let (mut rest, mut nodes) = (&words[..], Vec::new());
-        while let [name, ..] = rest {
-            // A name can have several words.
-            let named = |length: usize| Some((self.find(&rest[..length].join(" "))?, length));
-            let (node, length) = (1..=rest.len()).rev().find_map(named).ok_or_else(|| {
+        let node = |name: &String| {
+            self.find(name).ok_or_else(|| {
                 let names = self.nodes.join(", ");
                 Error::invalid(text!("There is no node {name}: choose among {names}", name, names))
-            })?;
-            nodes.push(node);
-            rest = &rest[length..];
-        }
-        Ok(nodes)
+            })
+        };
+        join_names(&words, |it| self.find(it).is_some()).iter().map(node).collect()
     }
 
     /// Says which node each letter stands for, among the first `count` nodes. None if all names are letters.
