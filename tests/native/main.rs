@@ -13,6 +13,7 @@ mod cures;
 mod dockerfile;
 mod endings;
 mod endpoint;
+mod figure8;
 mod files;
 mod fuzz;
 mod lab;

@@ -200,7 +200,6 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
 }
 
 fn measure(project: &Project, options: &Options, source: Source, rows: &[&str]) -> Result<String> {
-    // With all packages, their tests would switch on the engine's slow feature `mutations`.
     let bench =
         |name| project.cargo(["bench", "--quiet", "--package=ringscope", "--bench", name, "--"]);
     match source {

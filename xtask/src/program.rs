@@ -12,8 +12,7 @@ fn path(project: &Project, profile: &str) -> Result<PathBuf> {
 
 /// Builds the program as `cargo test` does, and returns its path.
 pub fn built(project: &Project) -> Result<PathBuf> {
-    // With a test among the targets, the features are those of `cargo test`, whose build is reused.
-    run(&mut project.cargo(["build", "--bin=ringscope", "--test=determinism"]))?;
+    run(&mut project.cargo(["build", "--bin=ringscope"]))?;
     path(project, "debug")
 }
 

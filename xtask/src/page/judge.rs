@@ -6,7 +6,7 @@
 //! | `quickjs.wasm` | the interpreter, from npm |
 //! | `judge/worker.js`, `judge/terminal.js` | the scripts of `www/judge` |
 
-use super::{ENGINE, MESSAGES, NAMES, STANDALONE, bind, run_cargo};
+use super::{ENGINE, MESSAGES, STANDALONE, bind, run_cargo};
 use crate::compress::xz;
 use crate::hosts::{read_text, write};
 use crate::project::{Project, WASM_TARGET, copy, prepare};
@@ -21,7 +21,7 @@ const MODULES: [&str; 2] = ["judge.wasm", "quickjs.wasm"];
 
 /// Compiles the module. With the page's package and `options`, it reuses the page's build of the engine.
 pub fn compile(project: &Project, options: &[&str], folder: &Path) -> Result<()> {
-    let mut cargo = project.cargo(["build", MESSAGES, "--target", WASM_TARGET, NAMES]);
+    let mut cargo = project.cargo(["build", MESSAGES, "--target", WASM_TARGET]);
     cargo.args(["--package=ringscope", "--package=ringscope-js", "--bin", PROGRAM]).args(options);
     let [compiled] = run_cargo(&mut cargo, [PROGRAM])?;
     bind(&mut super::without_names(), &compiled, folder)

@@ -33,21 +33,16 @@ use wasm_bindgen_cli_support::Bindgen;
 /// Base name of the files that wasm-bindgen writes.
 const ENGINE: &str = "engine";
 
-/// Names each instance of a generic function after its types, which [`optimise`] sorts by.
-const NAMES: &str =
-    "--config=target.wasm32-unknown-unknown.rustflags=['-Csymbol-mangling-version=v0']";
-
 /// Lets cargo name the files that it has built, and print the compiler's errors as usual.
 const MESSAGES: &str = "--message-format=json-render-diagnostics";
 
-/// Cargo's options for code in wasm32. The packages and the test decide the features of the
-/// dependencies, so page, JavaScript API and test all name them, and share one build of those.
-pub const IN_WASM: [&str; 5] = [
+/// Cargo's options for code in wasm32. The packages decide the features of the dependencies, so page,
+/// JavaScript API and test all name them, and share one build of those.
+pub const IN_WASM: [&str; 4] = [
     "--target=wasm32-unknown-unknown",
     "--package=ringscope",
     "--package=ringscope-js",
     "--package=ringscope-scenario",
-    "--test=determinism",
 ];
 
 /// esbuild's options for a bundle of a library, which the page loads as a classic script.
@@ -114,10 +109,10 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
 }
 
 /// The names of functions would be half of a file. Cargo's `strip` would also remove the list of features that
-/// wasm-bindgen reads.
+/// wasm-bindgen reads. To demangle them first would take a third of its time.
 fn without_names() -> Bindgen {
     let mut bindgen = Bindgen::new();
-    bindgen.remove_name_section(true);
+    bindgen.remove_name_section(true).demangle(false);
     bindgen
 }
 
@@ -215,7 +210,7 @@ fn compile_quickly<const N: usize>(project: &Project, programs: [&str; N]) -> Re
 /// Compiles one target for wasm32 and returns the path of its file. `options` are passed to `cargo
 /// rustc`.
 fn compile(project: &Project, what: [&str; 3], options: &[&str]) -> Result<PathBuf> {
-    let mut cargo = project.cargo(["rustc", MESSAGES, "--target", WASM_TARGET, NAMES]);
+    let mut cargo = project.cargo(["rustc", MESSAGES, "--target", WASM_TARGET]);
     let (_, target) = what[2].split_once('=').context("the last option names no target")?;
     run_cargo(cargo.args(what).args(options), [target]).map(|[file]| file)
 }

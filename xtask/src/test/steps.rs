@@ -1,12 +1,11 @@
 //! The commands of each step of `cargo xtask test`. [`super::plan`] lists the steps.
 //!
 //! Each combination of profile, target and features is a build of all dependencies, so the steps
-//! share as few as possible. `.ci/run` generates the engine's code four times:
+//! share as few as possible. `.ci/run` optimises the engine three times:
 //!
 //! | build | also serves |
 //! |---|---|
 //! | `cargo test` | the server for SDKs and browsers |
-//! | the engine's own unit tests | |
 //! | the page of `play` | the JavaScript API, and the test in wasm32 |
 //! | the published page, the only one with LTO | |
 //!
@@ -24,6 +23,13 @@ use std::time::{Duration, UNIX_EPOCH};
 
 /// The folder of the page that the steps `smoke` and `e2e` test.
 const QUICK_PAGE: &str = "target/test/page";
+/// The variable for the size of sweeps: `tests/sweep/mod.rs`.
+const SWEEPS: &str = "RINGSCOPE_SWEEPS";
+/// The only test that runs in wasm32.
+const WASM_TEST: &str = "--test=determinism";
+/// Cargo's options for the unit tests of all crates. Those of the engine are in `tests/engine`.
+const UNIT_TESTS: [&str; 5] =
+    ["--workspace", "--exclude=xtask*", "--exclude=ringscope-engine", "--lib", "--test=engine"];
 const ALL_SIZES: &str = "main,published,full,long";
 
 pub fn fmt(project: &Project) -> Result<()> {
@@ -35,7 +41,9 @@ pub fn clippy(project: &Project) -> Result<()> {
     let deny = ["--", "-D", "warnings"];
     let native = ["clippy", "--workspace", "--all-targets"];
     run_command(project.cargo(native).args(deny))?;
-    run_command(project.cargo(["clippy", "--lib", "--bins"]).args(page::IN_WASM).args(deny))
+    run_command(
+        project.cargo(["clippy", "--lib", "--bins", WASM_TEST]).args(page::IN_WASM).args(deny),
+    )
 }
 
 /// Needs no linker, and so no tools of those systems.
@@ -72,27 +80,26 @@ pub fn xtask(project: &Project) -> Result<()> {
 
 pub fn unit(project: &Project) -> Result<()> {
     // The lab's tests are campaigns.
-    let others = ["--workspace", "--exclude=xtask*", "--exclude=ringscope-lab", "--lib"];
-    run_command(&mut cargo_test(project, &others))?;
+    run_command(cargo_test(project, &UNIT_TESTS).arg("--exclude=ringscope-lab"))?;
     run_command(&mut cargo_test(project, &["--test=native", "scenarios::"]))
 }
 
 pub fn native(project: &Project) -> Result<()> {
-    run_command(&mut cargo_test(project, &[]))
+    run_command(cargo_test(project, &[]).env(SWEEPS, "ci"))
 }
 
-/// Runs `cargo test` with all cases of its sweeps: `tests/sweep/mod.rs`.
+/// Runs `cargo test` with all cases of its sweeps.
 pub fn sweeps(project: &Project) -> Result<()> {
-    run_command(cargo_test(project, &["--tests"]).env("RINGSCOPE_SWEEPS", "whole"))
+    run_command(cargo_test(project, &["--tests"]).env(SWEEPS, "whole"))
 }
 
 pub fn native_long(project: &Project) -> Result<()> {
-    run_command(&mut cargo_test(project, &["--tests", "--", "--ignored"]))
+    run_command(cargo_test(project, &["--tests", "--", "--ignored"]).env(SWEEPS, "ci"))
 }
 
 /// Runs `crates/scenario/tests/determinism` in a browser.
 pub fn wasm(project: &Project) -> Result<()> {
-    let mut command = project.cargo(["test", "--profile=quick"]);
+    let mut command = project.cargo(["test", "--profile=quick", WASM_TEST]);
     command.args(page::IN_WASM).envs(setup::browsers());
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", setup::test_runner(project)?);
     // In a browser, even if a test file does not request one: otherwise it would run in Node.
@@ -305,9 +312,9 @@ pub fn campaigns(project: &Project) -> Result<()> {
 /// Runs the property tests with another seed than the fixed one of `.cargo/config.toml`.
 pub fn properties(project: &Project) -> Result<()> {
     let seed = UNIX_EPOCH.elapsed()?.as_secs().to_string();
-    for targets in [&["--lib"][..], &["--test", "native", "properties"]] {
+    for targets in [&UNIT_TESTS[..], &["--test", "native", "properties"]] {
         let mut command = cargo_test(project, targets);
-        run_command(command.env("PROPTEST_RNG_SEED", &seed).env("RINGSCOPE_SWEEPS", "whole"))
+        run_command(command.env("PROPTEST_RNG_SEED", &seed).env(SWEEPS, "whole"))
             .with_context(|| format!("with PROPTEST_RNG_SEED={seed}"))?;
     }
     Ok(())

@@ -3,6 +3,7 @@
 //! - [`cycles`]: no import cycles between modules.
 //! - [`imports`]: the layers of the engine; a module imports only from its left.
 //! - [`browser`]: no browser crate in the native dependency tree, or in that of `crates/page`.
+//! - [`features`]: the tests enable no further feature of a dependency, so they share its build.
 //! - [`lengths`]: long files and functions. These are reported, not refused.
 //! - [`scale`]: font sizes and spaces in the style sheets are steps of one scale.
 //! - [`text`]: the page's texts and their translations in `www/text`, which `cargo xtask text`
@@ -13,6 +14,7 @@
 
 mod browser;
 mod cycles;
+mod features;
 mod imports;
 mod lengths;
 mod paths;
@@ -33,6 +35,7 @@ pub fn run(project: &Project) -> Result<()> {
         complaints.extend([cycles::check(&of), imports::check(&of)].concat());
     }
     complaints.extend(browser::check(project, &files));
+    complaints.extend(features::check(project)?);
     complaints.extend(text::check(project, &files)?);
     complaints.extend(scale::check(project)?);
     for long in lengths::report(&files) {

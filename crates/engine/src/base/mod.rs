@@ -23,10 +23,8 @@ pub(crate) use digest::{hash_bytes, hash_word};
 pub use error::{Error, ErrorKind, Result};
 pub(crate) use growth::insert_tightly;
 pub use ids::{ClientId, EventSeq, Incarnation, MessageId, NodeId, RequestId, WorkloadId};
-pub use mutation::{Mutation, mutated};
+pub use mutation::{Mutation, mutated, with_asserted_mutation, with_mutation};
 pub(crate) use mutation::{invariant, is_excused};
-#[cfg(any(test, feature = "mutations"))]
-pub use mutation::{with_asserted_mutation, with_mutation};
 pub use random::{Distribution, RandomStream};
 pub use region::Region;
 pub use sort::heap_sort;

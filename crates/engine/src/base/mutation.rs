@@ -1,8 +1,9 @@
 //! Deliberate bugs, to test that the checks would find them.
 //!
-//! In production builds [`mutated`] is the constant false, and the compiler removes them all. Only
-//! tests can switch one on, for one thread: those of this crate, and of crates that enable the
-//! feature `mutations` for their tests.
+//! A test switches one on for its own thread. In a build without debug assertions, as in all that is
+//! published, [`mutated`] is the constant false, and the compiler removes them all.
+
+use std::cell::Cell;
 
 /// Defines the mutations, and an array for each group that has a name.
 macro_rules! mutations {
@@ -247,28 +248,29 @@ mutations! {
     BallotsReleasedEarly
 }
 
+thread_local! {
+    static MUTATION: Cell<Option<Mutation>> = const { Cell::new(None) };
+    static IS_EXCUSED: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Whether the engine has this bug on this thread.
+#[cfg(debug_assertions)]
+pub fn mutated(mutation: Mutation) -> bool {
+    MUTATION.get() == Some(mutation)
+}
+
 /// Whether the engine has this bug.
-#[cfg(not(any(test, feature = "mutations")))]
+#[cfg(not(debug_assertions))]
 #[inline]
 pub const fn mutated(_: Mutation) -> bool {
     false
 }
 
-#[cfg(any(test, feature = "mutations"))]
-thread_local! {
-    static MUTATION: std::cell::Cell<Option<Mutation>> = const { std::cell::Cell::new(None) };
-    static IS_EXCUSED: std::cell::Cell<bool> = const { std::cell::Cell::new(false) };
-}
-
-/// Whether the engine has this bug on this thread.
-#[cfg(any(test, feature = "mutations"))]
-pub fn mutated(mutation: Mutation) -> bool {
-    MUTATION.get() == Some(mutation)
-}
-
 /// Runs `something` on this thread while the engine has this bug. Invariants do not stop it: a
 /// checker has to find the bug by what clients see.
-#[cfg(any(test, feature = "mutations"))]
+///
+/// # Panics
+/// In a build without debug assertions.
 pub fn with_mutation<T>(mutation: Mutation, something: impl FnOnce() -> T) -> T {
     IS_EXCUSED.set(true);
     let outcome = with_asserted_mutation(mutation, something);
@@ -277,19 +279,19 @@ pub fn with_mutation<T>(mutation: Mutation, something: impl FnOnce() -> T) -> T 
 }
 
 /// Does the same, but a broken invariant panics.
-#[cfg(any(test, feature = "mutations"))]
+///
+/// # Panics
+/// In a build without debug assertions.
 pub fn with_asserted_mutation<T>(mutation: Mutation, something: impl FnOnce() -> T) -> T {
     MUTATION.set(Some(mutation));
+    assert!(mutated(mutation), "only a build with debug assertions has deliberate bugs");
     let outcome = something();
     MUTATION.set(None);
     outcome
 }
 
 pub(crate) fn is_excused() -> bool {
-    #[cfg(any(test, feature = "mutations"))]
-    return IS_EXCUSED.get();
-    #[cfg(not(any(test, feature = "mutations")))]
-    false
+    IS_EXCUSED.get()
 }
 
 /// Asserts a rule of a protocol where it must hold, so that a campaign fails at the cause. These lie on

@@ -118,20 +118,3 @@ fn equal_ranges(stream: &mut RandomStream, ranges: usize) -> Shares {
     }
     PreferenceLists::new(deal.into_ring(), N).shares().clone()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn strategy_3_is_the_most_even_and_strategy_2_the_least() {
-        let table = figure8(1);
-        for row in &table {
-            let Figure8 { strategy1, strategy2, strategy3, .. } = row;
-            assert!(strategy3.1 > strategy1.1, "{row:?}");
-            assert!(strategy2.is_none_or(|(.., efficiency)| efficiency < strategy1.1), "{row:?}");
-        }
-        assert!(table.iter().all(|row| row.strategy3.1 > 0.9), "{table:?}");
-        assert_eq!(table, figure8(1));
-    }
-}

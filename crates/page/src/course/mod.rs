@@ -11,8 +11,8 @@
 //! ```
 //!
 //! Other languages have an index in their folder, which lists the English file where there is no
-//! translation. A test fails if an index is out of date: `UPDATE_GOLDENFILES=1 cargo test --lib
-//! course` writes the titles and first sentences again, and gives the translations the English order.
+//! translation. A test fails if an index is out of date: `UPDATE_GOLDENFILES=1 cargo test course`
+//! writes the titles and first sentences again, and gives the translations the English order.
 //!
 //! | module | contents |
 //! |---|---|
