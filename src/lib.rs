@@ -103,6 +103,9 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cli;
+#[cfg(test)]
+#[path = "../tests/sweep/mod.rs"]
+mod sweep;
 #[cfg(target_arch = "wasm32")]
 mod ui;
 

@@ -13,7 +13,7 @@ use ringscope::scenario::Session;
 use ringscope_engine::base::{Mutation, with_mutation};
 use test_each_file::test_each_path;
 
-use crate::sweep;
+use crate::sweep::Sweep;
 
 const SEEDS: u64 = 2_000;
 
@@ -66,8 +66,8 @@ fn campaign(seeds: u64, bounds: &Bounds) -> Tally {
 
 #[test]
 fn a_fixed_campaign_passes_and_reaches_everything() {
-    let tally = campaign(sweep::count(SEEDS), &Bounds::default());
-    if !sweep::is_whole() {
+    let tally = campaign(Sweep::Large.count(SEEDS), &Bounds::default());
+    if !Sweep::Large.is_whole() {
         return;
     }
     let counts = tally.sorted();
@@ -114,24 +114,25 @@ fn a_backup_is_compared_only_after_delayed_writes_have_arrived() {
 
 #[test]
 fn a_fixed_campaign_gives_requests_their_own_quorums() {
-    campaign(sweep::count(200), &Bounds { own_quorums: 100, transfers: 0, ..Bounds::ANY });
+    campaign(Sweep::Large.count(200), &Bounds { own_quorums: 100, transfers: 0, ..Bounds::ANY });
 }
 
 #[test]
 fn a_fixed_campaign_restores_tables_and_reads_their_past() {
     let bounds = Bounds { backups: 100, ..Bounds::default() };
-    let rare = campaign(sweep::count(SEEDS_WITH_BACKUPS), &bounds).rare();
+    let rare = campaign(Sweep::Large.count(SEEDS_WITH_BACKUPS), &bounds).rare();
     assert!(OF_BACKUPS.iter().all(|had| !rare.contains(had)), "{rare:?}");
 }
 
 fn campaign_with_transfers(seeds: u64) {
     let rare = campaign(seeds, &Bounds { transfers: 100, ..Bounds::default() }).rare();
-    assert!(OF_TRANSACTIONS.iter().all(|had| !rare.contains(had)), "{rare:?}");
+    let has_all = OF_TRANSACTIONS.iter().all(|had| !rare.contains(had));
+    assert!(has_all || !Sweep::Small.is_whole(), "{rare:?}");
 }
 
 #[test]
 fn a_short_campaign_makes_and_loses_no_money() {
-    campaign_with_transfers(SEEDS_WITH_TRANSFERS / 5);
+    campaign_with_transfers(Sweep::Small.count(SEEDS_WITH_TRANSFERS / 5));
 }
 
 #[test]
@@ -143,15 +144,15 @@ fn a_fixed_campaign_makes_and_loses_no_money() {
 #[test]
 fn a_fixed_campaign_with_leaders_passes_and_reaches_everything() {
     let bounds = Bounds { replication: ReplicationMode::Leader, ..Bounds::default() };
-    let rare = campaign(sweep::count(SEEDS_WITH_LEADERS), &bounds).rare();
-    assert!(!sweep::is_whole() || rare.is_empty(), "in less than 1 % of the runs: {rare:?}");
+    let rare = campaign(Sweep::Large.count(SEEDS_WITH_LEADERS), &bounds).rare();
+    assert!(!Sweep::Large.is_whole() || rare.is_empty(), "in less than 1 % of the runs: {rare:?}");
 }
 
 #[test]
 fn a_fixed_campaign_with_overloaded_nodes_passes() {
     for replication in [ReplicationMode::Quorum, ReplicationMode::Leader] {
         let bounds = Bounds { overload: 100, replication, ..Bounds::default() };
-        campaign(sweep::count(SEEDS_WITH_OVERLOAD), &bounds);
+        campaign(Sweep::Large.count(SEEDS_WITH_OVERLOAD), &bounds);
     }
 }
 
@@ -159,7 +160,7 @@ fn a_fixed_campaign_with_overloaded_nodes_passes() {
 fn a_fixed_campaign_with_numbered_rings_and_zones_passes() {
     for replication in [ReplicationMode::Quorum, ReplicationMode::Leader] {
         let bounds = Bounds { layouts: 100, changes: 70, replication, ..Bounds::default() };
-        campaign(sweep::count(SEEDS_WITH_LAYOUTS), &bounds);
+        campaign(Sweep::Large.count(SEEDS_WITH_LAYOUTS), &bounds);
     }
 }
 

@@ -5,6 +5,7 @@ use ringscope::scenario::Session;
 
 use crate::overload::{PROTOCOLS, measure, percent_succeeded, start, world};
 use crate::protocols::{run, shows};
+use crate::sweep::Sweep;
 
 /// Returns the settings of a random cluster, and the lines that give it a constant load near its capacity.
 fn random_load(seed: u64) -> (String, String) {
@@ -45,7 +46,7 @@ fn check_random_cluster(seed: u64) {
 
 #[test]
 fn the_balancer_does_no_harm_and_comes_to_rest() {
-    (0..12).for_each(check_random_cluster);
+    (0..Sweep::Small.count(12)).for_each(check_random_cluster);
 }
 
 /// Its nodes are 80% busy, so their measured load often crosses the balancer's line for some seconds.

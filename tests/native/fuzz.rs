@@ -1,6 +1,7 @@
 //! Runs the fuzz targets on their stored inputs, without a fuzzer: on its starting points, and on
 //! what it has found. See `fuzz/src/lib.rs`.
 
+use crate::sweep::Sweep;
 use std::fs;
 use std::path::Path;
 
@@ -68,7 +69,7 @@ fn snapshots_that_are_changed_by_chance_do_no_harm() {
     files.sort();
     let seeds: Vec<Vec<u8>> = files.iter().map(|file| fs::read(file).expect("a file")).collect();
     let most = std::env::var("RINGSCOPE_MUTATIONS").ok().and_then(|text| text.parse().ok());
-    for number in 0..most.unwrap_or(1_500) {
+    for number in 0..most.unwrap_or(Sweep::Small.count(1_500)) {
         let mut chance = Chance(number);
         chance.below(2);
         let mut input = seeds[chance.below(seeds.len())].clone();

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::sweep::Sweep;
 use ringscope::lab::Anomaly;
 use ringscope::lesson::{Block, Lesson, Standing, rehearse};
 
@@ -42,7 +43,7 @@ fn lessons_in(folder: &str) -> Vec<(String, Lesson)> {
 
 #[test]
 fn every_solution_reaches_every_goal() {
-    for (name, lesson) in lessons() {
+    for (name, lesson) in Sweep::Small.sample(lessons()) {
         let solution = lesson.solution.iter().map(String::as_str);
         let rehearsal =
             rehearse(&lesson, solution).unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -52,7 +53,7 @@ fn every_solution_reaches_every_goal() {
 
 #[test]
 fn no_goal_is_reached_without_the_reader() {
-    for (name, lesson) in lessons() {
+    for (name, lesson) in Sweep::Small.sample(lessons()) {
         let rehearsal =
             rehearse(&lesson, ["run 30s"]).unwrap_or_else(|error| panic!("{name}: {error}"));
         for (goal, standing) in rehearsal.watch.standings() {
@@ -64,7 +65,7 @@ fn no_goal_is_reached_without_the_reader() {
 
 #[test]
 fn offered_commands_can_be_run() {
-    for (name, lesson) in lessons() {
+    for (name, lesson) in Sweep::Small.sample(lessons()) {
         let tries = lesson.blocks.iter().filter_map(|block| match block {
             Block::Try(lines) => Some(lines.iter().map(String::as_str)),
             _ => None,

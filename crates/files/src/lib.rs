@@ -77,6 +77,9 @@ mod script;
 mod signature;
 mod stored_types;
 mod survey;
+#[cfg(test)]
+#[path = "../../../tests/sweep/mod.rs"]
+mod sweep;
 mod unpack;
 mod zstd;
 

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 
+use crate::sweep::Sweep;
 use crate::{Encoding, Export, Format, Header, ReadOptions, Reader, losses, typed_attributes};
 use ringscope_engine::data::{
     AttributeValue, Item, KeyAttribute, KeyKind, Resolution, TableName, TableSchema,
@@ -82,6 +83,8 @@ fn read(file: &[u8], piece: usize, format: Option<Format>) -> (Vec<Item>, Vec<St
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Small.count(256)))]
+
     #[test]
     fn exported_items_are_imported(items in prop::collection::vec(item(), 0..12), packs: bool, piece in 1..200_usize) {
         let shared: Vec<Arc<Item>> = items.iter().cloned().map(Arc::new).collect();

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::client::{Client, value_of};
 use super::tell;
 use crate::server::{Server, table};
-use crate::sweep;
+use crate::sweep::Sweep;
 
 const CLIENTS: usize = 4;
 /// Each test has so many clusters, each with so many histories.
@@ -162,7 +162,7 @@ fn check(work: Work, has_faults: bool) {
     let (server, mut table) = (Server::start(&[]), table());
     table["StreamSpecification"] =
         json!({"StreamEnabled": true, "StreamViewType": "NEW_AND_OLD_IMAGES"});
-    let (clusters, mut failed, mut written) = (sweep::count(CLUSTERS), 0, 0);
+    let (clusters, mut failed, mut written) = (Sweep::Large.count(CLUSTERS), 0, 0);
     for seed in 0..clusters {
         tell(&server, &format!("cluster seed={seed}"));
         let created = server.send("CreateTable", &table);

@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use crate::sweep::Sweep;
 use proptest::prelude::*;
 use ringscope::api::Call;
 use ringscope::base::ClientId;
@@ -122,7 +123,7 @@ fn the_sample_requests_are_valid() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(512))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Small.count(512)))]
 
     #[test]
     fn any_json_is_accepted_or_refused(operation in 0..SOUND.len(), body in json()) {

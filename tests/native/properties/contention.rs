@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::sweep::Sweep;
 use proptest::prelude::*;
 use ringscope::base::{ClientId, Duration, RandomStream, RequestId};
 use ringscope::causality::HybridTime;
@@ -204,7 +205,7 @@ fn settings() -> impl Strategy<Value = &'static str> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(crate::sweep::count(2_000)))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Large.count(2_000)))]
 
     #[test]
     fn the_first_requests_about_an_item_take_effect_once(

@@ -1,6 +1,7 @@
 //! Faults: the report of a fault is the line that causes it, and a fault draws no random numbers
 //! while it concerns no message.
 
+use crate::sweep::Sweep;
 use proptest::prelude::*;
 use ringscope::base::{ClientId, NodeId};
 use ringscope::protocol::MessageKind;
@@ -72,7 +73,7 @@ fn session(lines: &[String]) -> Session {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(128))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Small.count(128)))]
 
     #[test]
     fn a_fault_is_reported_as_the_line_that_causes_it(line in fault(), scheduled in any::<bool>()) {

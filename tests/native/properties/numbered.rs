@@ -1,5 +1,6 @@
 //! A numbered ring, compared with a textbook: positions in an array, and a walk from slot to slot.
 
+use crate::sweep::Sweep;
 use proptest::prelude::*;
 use ringscope::base::{NodeId, joined};
 use ringscope::scenario::{Session, item_key};
@@ -50,7 +51,7 @@ fn assert_stored(world: &World, table: &str, keys: &[i64], book: &Textbook, n: u
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(48))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Small.count(48)))]
 
     #[test]
     fn keys_are_where_the_textbook_puts_them(

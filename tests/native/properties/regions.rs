@@ -1,6 +1,7 @@
 //! Global tables: whatever fails, all regions end with the same items; the last writer wins; and a
 //! strongly consistent table is linearizable.
 
+use crate::sweep::Sweep;
 use ringscope::base::{Duration, RandomStream, Region};
 use ringscope::data::TableName;
 use ringscope::scenario::{Session, check_run, item_key, parse, session_log};
@@ -192,17 +193,17 @@ fn strong_tables_are_linearizable(seed: u64) {
 
 #[test]
 fn all_regions_end_with_the_same_items() {
-    (0..30).for_each(regions_converge);
+    (0..Sweep::Small.count(30)).for_each(regions_converge);
 }
 
 #[test]
 fn the_last_write_in_any_region_stays() {
-    (0..20).for_each(the_last_writer_wins);
+    (0..Sweep::Small.count(20)).for_each(the_last_writer_wins);
 }
 
 #[test]
 fn a_strongly_consistent_table_behaves_like_one_copy() {
-    (0..30).for_each(strong_tables_are_linearizable);
+    (0..Sweep::Small.count(30)).for_each(strong_tables_are_linearizable);
 }
 
 /// The tombstone of a failed delete is collected before replication can read the item.

@@ -1,5 +1,6 @@
 //! Whole runs: replayed from their session log, continued from a snapshot, and damaged.
 
+use crate::sweep::Sweep;
 use proptest::prelude::*;
 use ringscope::base::{Digest, ErrorKind, NodeId};
 use ringscope::scenario::{Session, parse, quoted, session_log};
@@ -150,7 +151,7 @@ fn replay(session: &mut Session, log: &str) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(192))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Small.count(192)))]
 
     #[test]
     fn a_session_log_replays_to_the_same_digests((cluster, lines) in run()) {

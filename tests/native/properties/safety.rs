@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::sweep::Sweep;
 use proptest::prelude::*;
 use ringscope::base::{ClientId, Duration, EventSeq, NodeId, RequestId};
 use ringscope::causality::Stamp;
@@ -266,7 +267,7 @@ impl Run {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(256))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Small.count(256)))]
 
     #[test]
     fn acknowledged_writes_are_kept_and_read(config in clusters(), moves in moves()) {

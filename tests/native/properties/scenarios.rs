@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::sweep::Sweep;
 use proptest::prelude::*;
 use ringscope::base::{ClientId, Digest, RandomStream};
 use ringscope::scenario::{Line, Session, parse, session_log};
@@ -292,7 +293,7 @@ fn a_snapshot_has_the_topology_that_reached_a_disk_during_a_crash() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(crate::sweep::count(96)))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Large.count(96)))]
 
     #[test]
     fn a_scenario_ends_and_gives_the_same_run_again(forms in scenario()) {

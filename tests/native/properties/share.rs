@@ -1,5 +1,6 @@
 //! Whole runs as links: opening a link gives the run that was shared.
 
+use crate::sweep::Sweep;
 use proptest::prelude::*;
 use ringscope::scenario::{cluster_config, parse};
 use ringscope::sim::World;
@@ -7,7 +8,7 @@ use ringscope_page::session::PageSession;
 use ringscope_page::share::{Replay, Run, record};
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(96))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Small.count(96)))]
 
     #[test]
     fn a_run_from_a_link_has_the_same_digests((cluster, lines) in super::runs::run(), back in 0..3) {

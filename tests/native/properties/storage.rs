@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::sweep::Sweep;
 use proptest::prelude::*;
 use ringscope::base::{Incarnation, NodeId};
 use ringscope::causality::{Dot, HybridTime, Stamp};
@@ -69,7 +70,7 @@ fn newest_of(held: &Held) -> Version {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(128))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Small.count(128)))]
 
     #[test]
     fn the_store_equals_the_durable_log(operations in operations()) {

@@ -8,6 +8,7 @@ use ringscope::sim::{RunStep, World};
 use ringscope::travel::{History, Keep, Metrics, Target};
 
 use super::runs::{run, say};
+use crate::sweep::Sweep;
 
 /// So small that short runs have many stretches, and that most checkpoints and events are dropped
 /// again.
@@ -121,7 +122,7 @@ fn go(history: &mut History, leg: Leg) {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(96))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Small.count(96)))]
 
     #[test]
     fn every_place_is_what_a_plain_replay_gives(

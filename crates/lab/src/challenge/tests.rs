@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use super::puzzle::{Attempt, Kind, Puzzle};
 use super::*;
+use crate::sweep::Sweep;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/challenges");
 
@@ -63,7 +64,7 @@ fn pars_are_proved_and_fixes_hold_or_fail_as_they_say() {
 
 #[test]
 fn each_task_has_a_right_answer_that_none_beats_and_a_wrong_one() {
-    for puzzle in puzzles("") {
+    for puzzle in Sweep::Small.sample(puzzles("")) {
         for task in &puzzle.tasks {
             let (is_true, words) = task.review().unwrap();
             assert!(is_true && !task.wrong.is_empty(), "{}: {words}", puzzle.texts.title);

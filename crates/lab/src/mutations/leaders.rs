@@ -26,7 +26,7 @@ fn campaigns_catch_each_mistake_of_leaders() {
         })
     };
     let mistakes = Mutation::OF_LEADERS.into_iter().chain([Mutation::UncommittedRead]);
-    let missed: Vec<_> = sweep::sample(mistakes).filter(|it| !is_caught(*it)).collect();
+    let missed: Vec<_> = Sweep::Large.sample(mistakes).filter(|it| !is_caught(*it)).collect();
     assert_eq!(missed, []);
 }
 

@@ -11,6 +11,7 @@ mod topology;
 mod transactions;
 
 use super::*;
+use crate::sweep::Sweep;
 use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, VirtualTime, with_mutation};
 use ringscope_engine::data::Resolution;
 use ringscope_engine::protocol::{
@@ -50,7 +51,7 @@ pub(super) fn catch(
         plan.config.coordinator = Coordinators::Replica;
         adapt(&mut plan);
         let verdict = with_mutation(mutation, || run(&plan)).verdict;
-        if verdict.is_err() || sweep::is_whole() {
+        if verdict.is_err() || Sweep::Large.is_whole() {
             assert_eq!(run(&plan).verdict, Ok(()), "seed {seed} fails without {mutation:?}");
         }
         if verdict.is_err_and(|violation| expected.contains(&violation.invariant)) {

@@ -1,4 +1,5 @@
 use super::*;
+use crate::sweep::Sweep;
 use ringscope_engine::base::Duration;
 use ringscope_engine::protocol::Coordinators;
 use ringscope_engine::sim::NetworkPreset::{self, Lan, LnkdDisk, LnkdSsd, Wan, Ymmr};
@@ -39,7 +40,7 @@ fn the_model_has_the_visibility_that_the_paper_reports() {
         (LnkdDisk, [45.5, 43.3, 13.6, 0.0, 0.0, 0.0]),
         (Ymmr, [1_364.0, 1_352.0, 202.0, 0.0, 0.0, 0.0]),
     ] {
-        for ((r, w), ms) in QUORUMS.into_iter().zip(table) {
+        for ((r, w), ms) in Sweep::Small.sample(QUORUMS.into_iter().zip(table)) {
             let prediction = predict(&paper(network, [3, r, w]), 200_000);
             let found = prediction.visibility(0.999).0 as f64 / 1_000.0;
             // The paper's own values come from 50,000 reads, of which 50 are later than that: with
@@ -63,7 +64,7 @@ fn the_cluster_agrees_with_the_model_within_one_percentage_point() {
 
 #[test]
 fn the_cluster_agrees_with_the_model_where_replicas_coordinate() {
-    for network in [Lan, Wan, LnkdDisk] {
+    for network in Sweep::Small.sample([Lan, Wan, LnkdDisk]) {
         for coordinator in [Coordinators::Replica, Coordinators::Any] {
             let config = ClusterConfig { coordinator, ..paper(network, [3, 1, 1]) };
             agrees(&config, 5_000, 2.5);

@@ -37,6 +37,7 @@ use std::sync::Mutex;
 use ringscope_engine::protocol::ReplicationMode::{self, Leader, Quorum};
 
 use crate::run::Subject;
+use crate::sweep::Sweep;
 
 /// Returns the broken promise, if there is one.
 fn failure(
@@ -68,11 +69,12 @@ fn in_parallel<T, F: Send>(
 fn campaign(replication: ReplicationMode, subject: Subject, runs: u64) {
     let number =
         |text: &str| text.parse::<u64>().expect("SEEDS is a number, or two with .. between");
-    let seeds =
-        std::env::var("SEEDS").map_or(0..sweep::count(runs), |text| match text.split_once("..") {
+    let seeds = std::env::var("SEEDS").map_or(0..Sweep::Large.count(runs), |text| {
+        match text.split_once("..") {
             Some((first, end)) => number(first)..number(end),
             None => number(&text)..number(&text) + 1,
-        });
+        }
+    });
     let is_loud = seeds.end - seeds.start == 1;
     let failures = in_parallel(seeds, |seed| {
         failure(replication, subject, seed, is_loud).map(|text| format!("seed {seed}: {text}"))

@@ -5,6 +5,7 @@ use ringscope_engine::base::with_mutation;
 use ringscope_engine::protocol::ReplicationMode::{self, Leader, Quorum};
 
 use crate::run::Subject;
+use crate::sweep::Sweep;
 use crate::{failure, in_parallel};
 
 /// The seeds that are tried for a mistake.
@@ -83,7 +84,8 @@ fn each_mistake_breaks_its_promise() {
         (Subject::Batches, OF_BATCHES),
     ];
     let all = all.into_iter().flat_map(|(subject, all)| all.iter().map(move |it| (subject, *it)));
-    let missed = in_parallel(all, |(subject, (replication, mistake, promise, first))| {
+    let chosen = Sweep::Small.sample(all);
+    let missed = in_parallel(chosen, |(subject, (replication, mistake, promise, first))| {
         let breaks = |seed: &u64| {
             let found = with_mutation(mistake, || failure(replication, subject, *seed, false));
             // An `assert_eq` puts its own words before the message.

@@ -7,6 +7,7 @@ use crate::ring::scene::Scene;
 use crate::ring::tests::geometry::misdrawn;
 use crate::session::selection::Selection;
 use crate::session::{Action, PageSession, Query};
+use crate::sweep::Sweep;
 use crate::views::tests::misdrawn_views;
 use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{ClusterConfig, World};
@@ -336,7 +337,7 @@ fn an_action_that_the_cluster_refuses_is_explained_and_costs_no_move() {
 #[test]
 fn nothing_is_covered_in_any_turn() {
     let mut found = Vec::new();
-    for listed in challenges() {
+    for listed in Sweep::Small.sample(challenges()) {
         let (mut playing, mut session) = show(&listed.path, "");
         let choices = match &mut playing {
             Playing::Game(play) => {

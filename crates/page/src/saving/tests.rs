@@ -10,6 +10,7 @@ use crate::item::{keys_of, newest};
 use crate::session::pace::Speed;
 use crate::session::{Action, PageSession, opening};
 use crate::share::Replay;
+use crate::sweep::Sweep;
 use crate::views::offer::Offer;
 use ringscope_engine::base::Result;
 use ringscope_engine::sim::{Opened, World};
@@ -129,7 +130,7 @@ const LINES: [&str; 14] = [
 ];
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(crate::sweep::count(32)))]
+    #![proptest_config(ProptestConfig::with_cases(Sweep::Large.count(32)))]
 
     #[test]
     fn a_cluster_reopens_bit_for_bit(steps in prop::collection::vec((0..LINES.len(), 0..5), 1..16)) {

@@ -1,7 +1,9 @@
 //! The golden scenarios show every mechanism, and none was written for explanations.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
+use crate::sweep::Sweep;
 use ringscope_engine::sim::EventKind;
 use ringscope_scenario::Session;
 use ringscope_scenario::why::explain;
@@ -15,8 +17,8 @@ fn each_request_has_steps_that_end_at_a_cause_and_a_rule_with_a_lesson() {
     let (mut count, mut complaints) = (0, Vec::new());
     let folders = ["tests/scenarios", "tests/scenarios/api"]
         .map(|it| std::fs::read_dir(root.join(it)).unwrap());
-    for path in folders.into_iter().flatten().map(|it| it.unwrap().path()).filter(|it| it.is_file())
-    {
+    let paths = BTreeSet::from_iter(folders.into_iter().flatten().map(|it| it.unwrap().path()));
+    for path in Sweep::Small.sample(paths.into_iter().filter(|it| it.is_file())) {
         let mut session = Session::default();
         session.run_script(&std::fs::read_to_string(&path).unwrap()).unwrap();
         let Some(history) = session.history() else { continue };
@@ -40,5 +42,6 @@ fn each_request_has_steps_that_end_at_a_cause_and_a_rule_with_a_lesson() {
             count += 1;
         }
     }
-    assert!(complaints.is_empty() && count > 300, "{count} requests:\n{}", complaints.join("\n"));
+    assert!(complaints.is_empty(), "of {count} requests:\n{}", complaints.join("\n"));
+    assert!(count > Sweep::Small.count(300), "only {count} requests");
 }

@@ -4,6 +4,8 @@
 mod chosen;
 mod golden;
 mod random;
+#[path = "../../../../tests/sweep/mod.rs"]
+mod sweep;
 
 use ringscope_scenario::{Session, parse};
 

@@ -8,6 +8,7 @@ use ringscope_scenario::Session;
 use ringscope_scenario::why::{Cause, Explanation, Intervention, Verdict, explain, without};
 
 use super::run;
+use crate::sweep::Sweep;
 
 const NODES: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
 
@@ -131,7 +132,7 @@ fn check(session: &mut Session, is_ideal: bool) -> Result<Verdict, String> {
 
 fn campaign(has_leaders: bool, network: &str) -> Vec<Verdict> {
     let (mut verdicts, mut complaints) = (Vec::new(), Vec::new());
-    for seed in 0..400 {
+    for seed in 0..Sweep::Small.count(400) {
         let (mut session, mut done) = (Session::default(), String::new());
         for line in script(seed, has_leaders, network) {
             let is_done = run(&mut session, &line).is_ok();
@@ -155,7 +156,7 @@ fn has_many(verdicts: &[Verdict], wanted: &[Verdict]) {
     for wanted in wanted {
         let count = verdicts.iter().filter(|it| *it == wanted).count();
         println!("{wanted:?}: {count} of {}", verdicts.len());
-        assert!(count >= 10, "only {count} results are {wanted:?}");
+        assert!(count >= Sweep::Small.count(10), "only {count} results are {wanted:?}");
     }
 }
 

@@ -4,6 +4,7 @@ use super::*;
 use crate::data::table::{add_index, songs};
 use crate::data::tables::Reply;
 use crate::session::opening;
+use crate::sweep::Sweep;
 use ringscope_engine::base::RandomStream;
 
 fn clause(attribute: &str, test: &str, value: &str) -> Clause {
@@ -126,7 +127,7 @@ fn untidy_table(random: &mut RandomStream) -> PageSession {
 #[test]
 fn every_plan_returns_the_items_of_a_filtered_scan() {
     let mut titles = BTreeSet::new();
-    for seed in 0..8 {
+    for seed in 0..Sweep::Small.count(8) {
         let random = &mut RandomStream::new(seed, "find");
         let mut session = untidy_table(random);
         for round in 0..200 {
@@ -171,7 +172,9 @@ fn every_plan_returns_the_items_of_a_filtered_scan() {
             titles.extend((!found.is_empty()).then_some(plan.title));
         }
     }
-    assert_eq!(titles.len(), 10, "each operation and each index has found items: {titles:?}");
+    if Sweep::Small.is_whole() {
+        assert_eq!(titles.len(), 10, "each operation and each index has found items: {titles:?}");
+    }
 }
 
 #[test]

@@ -17,6 +17,7 @@ use crate::course::Chapter;
 use crate::course::tests::{self as bundled, text_of};
 use crate::lessons::{LessonProgress, Origin, StoredProgress};
 use crate::session::opening;
+use crate::sweep::Sweep;
 use ringscope_engine::base::{Digest, Result};
 use ringscope_judge::LevelFile;
 use ringscope_lab::challenge::File;
@@ -87,7 +88,8 @@ fn graded(assignment: &Assignment, texts: &[String]) -> Gradebook {
 #[test]
 fn every_bundled_task_can_earn_all_its_points() {
     let mut assignment = Assignment::default();
-    for listed in bundled::course("").chapters.iter().flat_map(Chapter::tasks) {
+    for listed in Sweep::Small.sample(bundled::course("").chapters.iter().flat_map(Chapter::tasks))
+    {
         assignment.add(Task::new(listed.name(), text_of(listed))).unwrap();
     }
     let submission = solved(&assignment, "Ada");
@@ -101,7 +103,7 @@ fn every_bundled_task_can_earn_all_its_points() {
     assert_eq!((row.score(), &row.notes), (row.most(), &vec![]));
 
     let mut resumed = Submission::unpack(&submission.pack_within(4_096).unwrap()).unwrap();
-    assert_ne!(resumed, submission, "some runs have no room");
+    assert!(resumed != submission || !Sweep::Small.is_whole(), "some runs have no room");
     assert!(
         assignment
             .tasks

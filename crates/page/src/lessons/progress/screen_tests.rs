@@ -10,6 +10,7 @@ use crate::ring::layout::Layout;
 use crate::ring::scene::Scene;
 use crate::ring::tests::geometry::{LAPTOP, misdrawn, misdrawn_in_lesson};
 use crate::session::opening;
+use crate::sweep::Sweep;
 use crate::text::protocol::message_name;
 use crate::views::tests::misdrawn_views;
 use crate::views::{Kind, picture_of};
@@ -113,7 +114,7 @@ fn flaws(lesson: &LessonProgress, session: &PageSession) -> Vec<String> {
 #[test]
 fn each_step_shows_what_it_says_and_each_lesson_has_a_turn() {
     let mut found = Vec::new();
-    for listed in course("").lessons() {
+    for listed in Sweep::Small.sample(course("").lessons()) {
         let (name, mut session, mut turns) = (listed.name(), opening::session(), 0);
         let mut lesson = begin_lesson(name, &mut session);
         for step in 0..lesson.sheet.steps.len() {
@@ -155,7 +156,7 @@ fn a_reader_who_only_goes_on_reaches_each_goal_and_ends_at_the_last_step() {
 #[test]
 fn buttons_out_of_order_reach_the_goal_or_offer_a_restart_that_does() {
     let mut restarts = 0;
-    for listed in course("").lessons() {
+    for listed in Sweep::Small.sample(course("").lessons()) {
         let (name, mut session) = (listed.name(), opening::session());
         let mut lesson = begin_lesson(name, &mut session);
         for step in 0..lesson.sheet.steps.len() {
@@ -180,7 +181,7 @@ fn buttons_out_of_order_reach_the_goal_or_offer_a_restart_that_does() {
             assert!(matches!(lesson.goals[goal], Shown::Reached(_)), "{name} {step}");
         }
     }
-    assert!(restarts > 0);
+    assert!(restarts > 0 || !Sweep::Small.is_whole());
 }
 
 #[test]

@@ -6,6 +6,7 @@ use std::path::Path;
 use super::*;
 use crate::course::tests::course;
 use crate::session::opening;
+use crate::sweep::Sweep;
 
 pub(super) fn begin_lesson(name: &str, session: &mut PageSession) -> LessonProgress {
     let path =
@@ -165,7 +166,7 @@ fn reloaded(
 
 #[test]
 fn each_lesson_can_be_solved_with_a_reload_halfway() {
-    for listed in course("").lessons() {
+    for listed in Sweep::Small.sample(course("").lessons()) {
         let (name, mut session) = (listed.name(), opening::session());
         let mut before = begin_lesson(name, &mut session);
         let solution = before.solution();

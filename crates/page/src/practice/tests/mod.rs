@@ -10,6 +10,7 @@ use super::dice::Dice;
 use super::{Attempt, Exercise, Input, Kind, LEVELS, Line, Move, Reply, Target};
 use crate::drawing::picture::{Ink, Picture, Shape};
 use crate::drawing::svg;
+use crate::sweep::Sweep;
 
 /// The room of a picture on a phone, in a frame of 700 pixels, and on a laptop.
 const SIZES: [[f64; 2]; 3] = [[340.0, 0.0], [340.0, 400.0], [600.0, 420.0]];
@@ -22,7 +23,7 @@ fn drawn(kind: Kind, seeds: u64) -> impl Iterator<Item = (Exercise, u8, u64)> {
 }
 
 fn all_drawn(seeds: u64) -> impl Iterator<Item = (Exercise, u8, u64)> {
-    Kind::ALL.into_iter().flat_map(move |kind| drawn(kind, seeds))
+    Kind::ALL.into_iter().flat_map(move |kind| drawn(kind, Sweep::Small.count(seeds)))
 }
 
 fn file(picture: &Picture) -> String {
@@ -81,7 +82,9 @@ fn a_ring_is_drawn_for_any_size_that_can_have_one() {
         "moves positions=8 n=6",
     ];
     for line in lines.into_iter().chain(["moves tokens='Node 4, Node 42, Node 70'"]) {
-        for (level, seed) in LEVELS.flat_map(|level| (0..3).map(move |seed| (level, seed))) {
+        for (level, seed) in
+            LEVELS.flat_map(|level| (0..Sweep::Small.count(3)).map(move |seed| (level, seed)))
+        {
             let drawn = Exercise::draw(&Line::parse(line).unwrap(), level, seed);
             let drawn = drawn.unwrap_or_else(|error| panic!("{line} at {level}: {error}"));
             assert_eq!(Exercise::of(&drawn.line.to_string()).unwrap().look(), drawn.look());

@@ -13,6 +13,7 @@ use crate::ring::marks::Mark;
 use crate::ring::rows::{self, Row};
 use crate::ring::scene::Scene;
 use crate::session::{PageSession, opening, script};
+use crate::sweep::Sweep;
 use crate::views::{Kind, picture_of};
 
 /// The name of a fact, what the ring says, and what the status or a view says.
@@ -115,7 +116,8 @@ fn files(path: &Path) -> Vec<PathBuf> {
 #[test]
 fn ring_status_and_views_agree_in_all_golden_scenarios() {
     let (mut found, mut compared) = (Vec::new(), BTreeSet::new());
-    for file in files(Path::new("../../tests/scenarios")) {
+    for file in Sweep::Small.sample(BTreeSet::from_iter(files(Path::new("../../tests/scenarios"))))
+    {
         let mut session = opening::session();
         for (number, line) in script::commands(&fs::read_to_string(&file).unwrap()) {
             // The page refuses some commands of scripts, and must agree with itself after those too.
@@ -130,5 +132,7 @@ fn ring_status_and_views_agree_in_all_golden_scenarios() {
         }
     }
     assert!(found.is_empty(), "{found:#?}");
-    assert_eq!(compared.len(), 8, "a fact was never compared: {compared:?}");
+    if Sweep::Small.is_whole() {
+        assert_eq!(compared.len(), 8, "a fact was never compared: {compared:?}");
+    }
 }

@@ -16,6 +16,7 @@ use crate::ring::scene::Scene;
 use crate::ring::sprites::{Look, Sprite, Traffic};
 use crate::ring::touch::Highlight;
 use crate::session::{PageSession, opening};
+use crate::sweep::Sweep;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::Verdict;
@@ -199,7 +200,7 @@ fn nothing_is_covered_during_a_write_in_clusters_of_any_size() {
         let quorums = if nodes == 1 { "n=1 r=1 w=1" } else { "" };
         let mut session =
             played(&format!("cluster nodes={nodes} vnodes={vnodes} {quorums} data=airports"));
-        for key in ["DEN", "SEA", "JFK", "LAX", "ATL", "BOS", "MIA", "ORD"] {
+        for key in Sweep::Small.sample(["DEN", "SEA", "JFK", "LAX", "ATL", "BOS", "MIA", "ORD"]) {
             session.act(&format!("put Airports {key} '{{\"runways\":4}}' wait=false")).unwrap();
             for _ in 0..5 {
                 session.act("run 400us").unwrap();

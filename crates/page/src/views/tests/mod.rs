@@ -15,7 +15,7 @@ use crate::drawing::svg;
 use crate::ring::scene::Scene;
 use crate::session::pace::Speed;
 use crate::session::{PageSession, Query, opening};
-use crate::sweep;
+use crate::sweep::Sweep;
 
 /// The room of a view at 1280 × 720, on a phone, and on a tablet.
 const SIZES: [[f64; 2]; 3] = [[320.0, 400.0], [340.0, 160.0], [740.0, 300.0]];
@@ -154,12 +154,13 @@ fn watch(session: &mut PageSession, kind: Kind) -> Vec<Picture> {
 
 #[test]
 fn each_view_explains_itself_and_offers_what_fills_it() {
-    for cluster in [
+    let clusters = [
         "cluster",
         "cluster data=airports vnodes=8",
         "cluster nodes=1 n=1 r=1 w=1",
         "cluster nodes=30 vnodes=2 n=5 r=3 w=3",
-    ] {
+    ];
+    for cluster in Sweep::Small.sample(clusters) {
         for kind in mechanisms() {
             let first = drawn(kind, &staged(cluster));
             assert!(first.sentence.ends_with('.') && !first.offers.is_empty(), "{first:?}");
@@ -250,7 +251,7 @@ fn each_view_can_be_drawn_throughout_the_golden_scenarios() {
         [folder.to_owned(), format!("{folder}/api")].map(|it| std::fs::read_dir(it).unwrap());
     let mut filled = Vec::new();
     let files: BTreeSet<_> = files.into_iter().flatten().map(|it| it.unwrap().path()).collect();
-    for file in sweep::sample(files.into_iter().filter(|it| it.is_file())) {
+    for file in Sweep::Large.sample(files.into_iter().filter(|it| it.is_file())) {
         let (script, mut session) = (std::fs::read_to_string(&file).unwrap(), opening::session());
         println!("{}", file.display());
         for (_, line) in crate::session::script::commands(&script) {
@@ -267,7 +268,7 @@ fn each_view_can_be_drawn_throughout_the_golden_scenarios() {
             }
         }
     }
-    assert!(!sweep::is_whole() || mechanisms().all(|kind| filled.contains(&kind)));
+    assert!(!Sweep::Large.is_whole() || mechanisms().all(|kind| filled.contains(&kind)));
 }
 
 #[test]

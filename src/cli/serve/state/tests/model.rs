@@ -13,6 +13,7 @@ use crate::base::{Mutation, RandomStream, with_mutation};
 use crate::cli::serve::engine::{Ask, Engine};
 use crate::cli::serve::pace::{self, Time};
 use crate::expiry::unix_s;
+use crate::sweep::Sweep;
 use ringscope_engine::protocol::ReplicationMode::{self, Leader, Quorum};
 
 const HOME: &str = "us-east-1";
@@ -241,12 +242,12 @@ const SEEDS: u64 = 12;
 
 #[test]
 fn a_server_with_quorums_follows_the_model() {
-    (0..SEEDS).for_each(|seed| run("quorum-model", Quorum, seed));
+    (0..Sweep::Small.count(SEEDS)).for_each(|seed| run("quorum-model", Quorum, seed));
 }
 
 #[test]
 fn a_server_with_leaders_follows_the_model() {
-    (0..SEEDS).for_each(|seed| run("leader-model", Leader, seed));
+    (0..Sweep::Small.count(SEEDS)).for_each(|seed| run("leader-model", Leader, seed));
 }
 
 #[test]
@@ -273,11 +274,12 @@ fn upgrades_in_a_row_keep_the_date_and_the_items_that_are_not_due() {
 
 #[test]
 fn the_model_catches_deliberate_mistakes() {
-    for (mistake, words) in [
+    let mistakes = [
         (Mutation::DateStandsAfterRestore, "the date stands"),
         (Mutation::BackgroundNotLogged, "the records differ"),
         (Mutation::RegionLeavesWithWrites, "the items differ"),
-    ] {
+    ];
+    for (mistake, words) in Sweep::Small.sample(mistakes) {
         let is_caught = (0..SEEDS).any(|seed| {
             let ended =
                 with_mutation(mistake, || catch_unwind(|| run("mistaken-model", Quorum, seed)));

@@ -4,6 +4,7 @@ use super::*;
 use crate::load::activity::summaries;
 use crate::load::balancer::latest_verdict;
 use crate::load::traffic::limit;
+use crate::sweep::Sweep;
 use ringscope_engine::base::RandomStream;
 
 fn session_of(script: &str) -> PageSession {
@@ -53,7 +54,7 @@ fn check_words(session: &PageSession, case: &str) {
 
 #[test]
 fn status_and_verdict_agree_with_the_state_of_random_runs() {
-    for seed in 0..24 {
+    for seed in 0..Sweep::Small.count(24) {
         let mut stream = RandomStream::new(seed, "words");
         let mut pick = |choices: &[u64]| choices[stream.below(choices.len() as u64) as usize];
         let (nodes, n, vnodes) = (pick(&[4, 5, 6]), pick(&[1, 3]), pick(&[1, 4, 16]));
