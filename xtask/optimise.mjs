@@ -1,17 +1,12 @@
-// Makes wasm files smaller, in place: `node optimise.mjs KEPT FILE…`, as src/page/mod.rs starts it.
+// Makes wasm files smaller, in place: `node optimise.mjs FILE…`, as src/page/mod.rs starts it.
 //
-// One process takes all files, because starting `wasm-opt` in Node takes longer than most of them need. The results of
-// the last build stay in the folder KEPT, so the next build optimises only the files that have changed.
+// One process takes all files, because starting `wasm-opt` in Node takes longer than most of them need.
 
 /// <reference types="node" />
 
 import binaryen from "binaryen";
-import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync, writeFileSync } from "node:fs";
 import { argv } from "node:process";
-
-const [kept, ...files] = argv.slice(2);
 
 // Exactly the features that Rust's wasm32-unknown-unknown uses. With all features, Binaryen writes imports that
 // browsers reject.
@@ -26,7 +21,30 @@ const FEATURES =
   Features.SignExt |
   Features.CallIndirectOverlong;
 
-// `-Oz`.
+// The passes of `-Oz` that still gain something after LLVM. All of them would take four times as long, and save
+// less than 1% of the compressed bytes.
+const PASSES = [
+  "duplicate-function-elimination",
+  "remove-unused-module-elements",
+  "memory-packing",
+  "inlining",
+  "remove-unused-names",
+  "optimize-added-constants",
+  "optimize-instructions",
+  "remove-unused-brs",
+  "simplify-locals",
+  "vacuum",
+  "coalesce-locals",
+  "reorder-locals",
+  "merge-blocks",
+  "code-folding",
+  "vacuum",
+  "duplicate-function-elimination",
+  "merge-similar-functions",
+  // Functions compress better beside similar ones.
+  "reorder-functions-by-name",
+];
+
 binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(2);
 binaryen.setGenerateStackIR(true);
@@ -35,36 +53,13 @@ binaryen.setOptimizeStackIR(true);
 // instructions.
 binaryen.setLowMemoryUnused(true);
 
-/** @param {Uint8Array} input */
-function optimised(input) {
-  const module = binaryen.readBinary(input);
+for (const file of argv.slice(2)) {
+  const module = binaryen.readBinary(readFileSync(file));
   module.setFeatures(FEATURES);
-  module.optimize();
+  module.runPasses(PASSES);
   // If one library enables SIMD, link-time optimisation uses it everywhere. WebKitGTK 2.50 cannot run that
   // without its JIT compiler, which it needs to have switched off: docs/hosting.md.
   if (!module.validate()) throw new Error("the code needs more than FEATURES: bytecount, for example, has SIMD after 0.6.4");
-  // Functions compress better beside similar ones.
-  module.runPasses(["reorder-functions-by-name"]);
-  const output = module.emitBinary();
+  writeFileSync(file, module.emitBinary());
   module.dispose();
-  return output;
 }
-
-// The lock file stands for the version of Binaryen, and this script for its options.
-const version = createHash("sha256");
-for (const file of ["../package-lock.json", "optimise.mjs"]) version.update(readFileSync(new URL(file, import.meta.url)));
-
-mkdirSync(kept, { recursive: true });
-const unused = new Set(readdirSync(kept).map((name) => join(kept, name)));
-for (const file of files) {
-  const input = readFileSync(file);
-  const result = join(kept, version.copy().update(input).digest("hex"));
-  if (!existsSync(result)) {
-    // Under another name first, so that an interrupted build keeps no half of a file.
-    writeFileSync(`${result}.unfinished`, optimised(input));
-    renameSync(`${result}.unfinished`, result);
-  }
-  writeFileSync(file, readFileSync(result));
-  unused.delete(result);
-}
-for (const file of unused) rmSync(file, { force: true });

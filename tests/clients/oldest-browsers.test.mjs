@@ -30,7 +30,7 @@ test("the published build refuses SIMD, which WebKitGTK cannot run without its J
   const [file, lanes] = [join(folder, "a.wasm"), "(i8x16.splat (local.get 0))"];
   const optimised = (body) => {
     writeFileSync(file, binaryen.parseText(`(module (func (export "run") (param i32) (result i32) ${body}))`).emitBinary());
-    execFileSync(process.execPath, ["xtask/optimise.mjs", join(folder, "kept"), file], { cwd, stdio: "pipe" });
+    execFileSync(process.execPath, ["xtask/optimise.mjs", file], { cwd, stdio: "pipe" });
     return new WebAssembly.Instance(new WebAssembly.Module(readFileSync(file))).exports;
   };
   assert.equal(optimised("(i32.add (local.get 0) (local.get 0))").run(21), 42);

@@ -280,8 +280,7 @@ fn manual_script(project: &Project) -> Result<String> {
 fn optimise(project: &Project, folder: &Path) -> Result<()> {
     let files = engine_files(folder)?.into_iter().filter(|file| file.ends_with(".wasm"));
     let mut node = project.command("node");
-    node.arg(project.at("xtask/optimise.mjs")).arg(project.at("target/optimised/page"));
-    node.args(files).current_dir(folder);
+    node.arg(project.at("xtask/optimise.mjs")).args(files).current_dir(folder);
     // Binaryen warns about the names of labels in each part, and drops them.
     prepare_without("unknown name subsection", &mut node).context("Binaryen failed on the engine")
 }
