@@ -21,7 +21,7 @@ const FEATURES =
   Features.SignExt |
   Features.CallIndirectOverlong;
 
-// The passes of `-Oz` that still gain something after LLVM. All of them would take four times as long, and save
+// The passes of `-Oz` that still gain something after LLVM. All of them would take six times as long, and save
 // less than 1% of the compressed bytes.
 const PASSES = [
   "duplicate-function-elimination",
