@@ -1,5 +1,5 @@
-//! Runs the fuzz targets on their stored inputs, without a fuzzer: on its starting points, and on
-//! what it has found. See `fuzz/src/lib.rs`.
+//! Runs the fuzz targets on their stored inputs, without a fuzzer. These are its starting points
+//! and the inputs that have found errors. See `fuzz/src/lib.rs`.
 
 use crate::sweep::Sweep;
 use std::fs;

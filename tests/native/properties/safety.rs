@@ -159,7 +159,7 @@ impl Run {
         self.request(client, key, Action::Write(Write::Put(item), None));
     }
 
-    /// Runs single steps, so that every answer is checked against what was known when it arrived.
+    /// Runs single steps, so that each answer is checked at the moment of its arrival.
     fn wait_while(&mut self, mut more: impl FnMut(&World) -> bool) -> Result<(), TestCaseError> {
         while more(&self.world) && self.world.step() {
             self.check_events()?;

@@ -1,4 +1,4 @@
-//! What holds for all kinds and levels.
+//! Tests of the rules that exercises of all kinds and levels share.
 
 mod keys;
 mod marking;
