@@ -57,7 +57,7 @@ pub struct EventObject {
 
 impl EventObject {
     pub fn of(event: &Event) -> Self {
-        let Event { seq: EventSeq(seq), at, kind } = event;
+        let Event { seq: EventSeq(seq), at, kind, .. } = event;
         let object = Self {
             seq: *seq,
             at: at_ms(*at),

@@ -245,7 +245,11 @@ mutations! {
     /// An operation is done however long it has waited in a queue.
     OperationOutlivesMessage,
     /// A timer alone releases the ballots of a missing item: no node is asked, and no floor is raised.
-    BallotsReleasedEarly
+    BallotsReleasedEarly,
+    /// An event names the crash of a node that has restarted since.
+    EndedFaultBlamed,
+    /// An explanation that finds no fault blames the latest one.
+    DefaultCause
 }
 
 thread_local! {

@@ -24,6 +24,7 @@
 //! | `gateway` | faults of requests, and the capacity of tables |
 //! | `services` | transactions, backups, global tables, streams |
 //! | `trace`, `view` | events; read-only views |
+//! | `causes`, `verdict`, `guarantees` | the commands behind an event; what a response lacks; what the settings promise |
 //! | `snapshot`, `wire` | a world in bytes; commands and tables in bytes |
 //!
 //! Must not depend on: the page, files, wall clocks, text commands.
@@ -33,11 +34,13 @@
 //! all events unless the caller removes them ([`World::take_events`]).
 
 mod catalog;
+mod causes;
 mod clients;
 mod command;
 mod config;
 mod fill;
 mod gateway;
+mod guarantees;
 mod machines;
 mod network;
 mod protocols;
@@ -47,16 +50,19 @@ mod services;
 mod snapshot;
 mod time;
 mod trace;
+mod verdict;
 mod view;
 mod wire;
 mod workload;
 mod world;
 
 pub use crate::base::UNIX_EPOCH_S;
+pub use causes::GivenCommand;
 pub use command::{Alteration, ArchiveProgress, Archiving, Command, RunLog, RunStep, Source};
 pub use config::{ClusterConfig, Limits, Routing};
 pub use fill::{Fill, Recipe, Values};
 pub use gateway::{Gateway, Operation, RequestFault, Rule, StaleCopy};
+pub use guarantees::{Gap, Guarantees, Lookup};
 pub use network::{Count, Faults, LinkFault, Loss, Network, NetworkPreset, Split, Traffic};
 pub use protocols::ProtocolCode;
 pub use queues::Waiting;
@@ -67,7 +73,9 @@ pub use snapshot::{
     unseal_up_to, write_acknowledged,
 };
 pub use time::{Calendar, Clock, Skew};
+pub(crate) use trace::Findings;
 pub use trace::{Event, EventKind, Trace, TraceMode};
+pub use verdict::{KnownWrite, Verdict};
 pub use view::{
     Extent, Flight, IndexError, IndexStatus, ItemHistory, ItemState, NodeRole, NodeStatus, Replica,
     TableHistory,

@@ -15,6 +15,16 @@ use crate::ring::Token;
 /// Bounds of a range of names.
 pub(super) type Between = (Bound<ItemKey>, Bound<ItemKey>);
 
+/// Whether a range does not end before it begins. `BTreeMap::range` would panic.
+pub(super) fn is_ordered(from: &Bound<ItemKey>, to: &Bound<ItemKey>) -> bool {
+    match (from, to) {
+        (Bound::Unbounded, _) | (_, Bound::Unbounded) => true,
+        (Bound::Excluded(from), Bound::Excluded(to)) => from < to,
+        (Bound::Included(from) | Bound::Excluded(from), Bound::Included(to))
+        | (Bound::Included(from), Bound::Excluded(to)) => from <= to,
+    }
+}
+
 type Tree<V> = BTreeMap<ItemKey, V>;
 
 /// Items in a tree, on average, at which the number of trees doubles.
@@ -152,6 +162,20 @@ impl<V: Clone> RingMap<V> {
             }
             Ordering::Greater => panic!("the range ends before it begins"),
         }
+    }
+
+    /// Like [`RingMap::range`], but a range that ends before it begins is empty.
+    pub fn between(&self, (from, to): Between) -> Range<'_, V> {
+        if is_ordered(&from, &to) { self.range((from, to)) } else { Range::default() }
+    }
+
+    /// Returns the number of items in the trees that it does not share with an earlier copy.
+    pub fn unshared(&self, earlier: Option<&Self>) -> usize {
+        let before = earlier.map_or(&[][..], |it| &it.trees);
+        let is_own = |(at, tree): &(usize, &Arc<Tree<V>>)| {
+            before.get(*at).is_none_or(|it| !Arc::ptr_eq(it, tree))
+        };
+        self.trees.iter().enumerate().filter(is_own).map(|(_, tree)| tree.len()).sum()
     }
 
     pub fn into_items(self) -> impl Iterator<Item = (ItemKey, V)> {

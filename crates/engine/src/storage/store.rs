@@ -4,6 +4,7 @@ use std::collections::btree_map::Entry;
 use std::ops::Bound;
 
 use super::items::{Items, Merged};
+use super::ring_map::is_ordered;
 use super::version::Size;
 use super::{
     Applied, BallotBook, ChangeLog, ClusterState, Held, Hints, ItemKey, Proposals, Record, Version,
@@ -358,14 +359,7 @@ impl Store {
         from: Bound<ItemKey>,
         to: Bound<ItemKey>,
     ) -> impl DoubleEndedIterator<Item = (&ItemKey, &Held)> {
-        // `BTreeMap::range` panics at bounds in the wrong order.
-        let is_sound = match (&from, &to) {
-            (Bound::Unbounded, _) | (_, Bound::Unbounded) => true,
-            (Bound::Excluded(from), Bound::Excluded(to)) => from < to,
-            (Bound::Included(from) | Bound::Excluded(from), Bound::Included(to))
-            | (Bound::Included(from), Bound::Excluded(to)) => from <= to,
-        };
-        let range = is_sound.then(|| self.items.range_of(table, (from, to)));
+        let range = is_ordered(&from, &to).then(|| self.items.range_of(table, (from, to)));
         range.flatten().into_iter().flatten()
     }
 

@@ -1,38 +1,14 @@
-//! Totals of a run: latencies, failures, stale reads, and each node's share of the work. They are
+//! Totals of a run: latencies, failures, stale reads, lost writes, and each node's share of the work. They are
 //! computed from the events alone, so that they are known at any position in the history.
 //!
-//! A read is *stale* if its response lacks a write that was acknowledged, to any client, before the
-//! read was sent:
-//!
-//! ```text
-//!   client   put x=1 ── ✓                    get x ──▶ ?    stale unless it returns x=1 or newer
-//!   client2             put x=2 ─────────── ✓               x=2 was acknowledged after the get was
-//!                                                           sent: the read may return it or not
-//! ```
-//!
-//! Where the last writer wins, "newer" is by stamp. Where siblings are kept, the context of the
-//! response must contain the write. A failed write was never acknowledged, so a read may miss it or
-//! return it without being stale.
-//!
 //! A request that is retried counts once, and its latency runs from its first attempt to its success.
-//!
-//! Caveats: a write that loses against an older one because of a wrong clock is lost, not stale,
-//! and is not counted here. Acknowledged writes of an item are forgotten when its tombstone is
-//! collected.
-
-use std::sync::Arc;
 
 use super::activity::{Activity, FailedAttempts};
 use super::histogram::Histogram;
 use super::summaries::{self, Summaries, WorkloadSummary};
-use crate::base::{ClientId, Duration, NodeId, RequestId, SortedMap, VirtualTime};
-use crate::causality::{Context, Stamp};
+use crate::base::{ClientId, Duration, NodeId, RequestId, VirtualTime};
 use crate::protocol::{Address, Answer, Cause, ClientRequest, MessageKind, Note, Pending};
 use crate::sim::{Event, EventKind, Unserved};
-use crate::storage::ItemKey;
-
-/// The number of stale reads whose ids are kept.
-const STALE_KEPT: usize = 100;
 
 /// The results of all reads, or of all writes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -67,101 +43,40 @@ pub struct Metrics {
     observed: u64,
     pub reads: Outcomes,
     pub writes: Outcomes,
-    /// Successful reads that were stale.
+    /// Successful reads that have [missed](crate::sim::Verdict::missed) an acknowledged write.
     pub stale: u64,
+    /// The same without queries and scans.
+    pub stale_gets: u64,
+    /// Acknowledged writes that are lost: by a lower timestamp, or with a disk.
+    pub lost_writes: u64,
     /// Attempts beyond the first one of each request.
     pub retries: u64,
     pub failed_attempts: FailedAttempts,
     /// If the next request is a retry: the time since its first attempt.
     next_retry: Option<Duration>,
-    /// The latest stale reads, newest first.
-    latest_stale: Vec<RequestId>,
     nodes: Vec<NodeWork>,
     activity: Activity,
     summaries: Summaries,
     open: Pending<Open>,
-    acknowledged: Acknowledged,
 }
 
 /// A request without a response so far.
 #[derive(Clone, Debug)]
 struct Open {
-    key: ItemKey,
     is_write: bool,
-    /// Whether it is a write to a table that keeps siblings.
-    keeps_siblings: bool,
-    /// Of a read: the acknowledged writes of the item when the read was sent.
-    acknowledged: Option<Newest>,
     /// The time from the first attempt to this one.
     since_first: Duration,
     summary: Option<summaries::Number>,
 }
 
-/// The acknowledged writes of one item.
-#[derive(Clone, Debug)]
-struct Newest {
-    stamp: Stamp,
-    /// In a table that keeps siblings: all acknowledged writes.
-    writes: Option<Arc<Context>>,
-}
-
 /// Compares the totals, not the data from which later totals are computed.
 impl PartialEq for Metrics {
     fn eq(&self, other: &Self) -> bool {
-        (self.observed, self.stale, &self.latest_stale)
-            == (other.observed, other.stale, &other.latest_stale)
+        (self.observed, self.stale, self.lost_writes)
+            == (other.observed, other.stale, other.lost_writes)
             && (self.retries, self.failed_attempts) == (other.retries, other.failed_attempts)
             && (&self.reads, &self.writes, &self.nodes)
                 == (&other.reads, &other.writes, &other.nodes)
-    }
-}
-
-/// The acknowledged writes of every item. Divided by position into pieces, so that copies share the
-/// pieces that do not change.
-#[derive(Clone, Debug)]
-struct Acknowledged(Vec<Arc<SortedMap<ItemKey, Newest>>>);
-
-/// The number of pieces, as a power of two. With 200,000 items, a piece has 200 of them: inserting
-/// one moves half of the others.
-const PIECES_LOG2: u32 = 10;
-
-impl Default for Acknowledged {
-    fn default() -> Self {
-        Self(vec![Arc::default(); 1 << PIECES_LOG2])
-    }
-}
-
-impl Acknowledged {
-    fn piece(key: &ItemKey) -> usize {
-        (key.position.0 >> (u128::BITS - PIECES_LOG2)) as usize
-    }
-
-    fn get(&self, key: &ItemKey) -> Option<&Newest> {
-        self.0[Self::piece(key)].get(key)
-    }
-
-    fn acknowledge(&mut self, key: &ItemKey, stamp: Stamp, keeps_siblings: bool) {
-        let piece = Arc::make_mut(&mut self.0[Self::piece(key)]);
-        match piece.get_mut(key) {
-            Some(newest) => {
-                newest.stamp = newest.stamp.max(stamp);
-                if let Some(writes) = &mut newest.writes {
-                    Arc::make_mut(writes).insert(stamp.dot);
-                }
-            }
-            None => {
-                let writes = keeps_siblings.then(|| Arc::new(Context::from_iter([stamp.dot])));
-                piece.insert(key.clone(), Newest { stamp, writes });
-            }
-        }
-    }
-
-    /// Handles a collected tombstone: nothing older of the item is left, so no read is expected to
-    /// return it.
-    fn collect(&mut self, key: &ItemKey, stamp: Stamp) {
-        if self.get(key).is_some_and(|newest| newest.stamp <= stamp) {
-            Arc::make_mut(&mut self.0[Self::piece(key)]).remove(key);
-        }
     }
 }
 
@@ -169,14 +84,7 @@ impl Metrics {
     /// Returns about how many bytes a copy takes beside an earlier one.
     pub(super) fn weight_beside(&self, earlier: Option<&Self>) -> usize {
         const FIXED: usize = 16_384;
-        /// An entry, and the key that it refers to.
-        const ITEM: usize = size_of::<(ItemKey, Newest)>() + 64;
-        let pieces = self.acknowledged.0.iter().enumerate().filter(|(at, piece)| {
-            earlier.is_none_or(|it| !Arc::ptr_eq(&it.acknowledged.0[*at], piece))
-        });
-        FIXED
-            + pieces.map(|(_, piece)| piece.len() * ITEM).sum::<usize>()
-            + self.activity.weight_beside(earlier.map(|it| &it.activity))
+        FIXED + self.activity.weight_beside(earlier.map(|it| &it.activity))
     }
 
     /// Adds an event.
@@ -191,6 +99,7 @@ impl Metrics {
 
     fn add(&mut self, event: &Event) {
         self.activity.move_to(event.at);
+        self.lost_writes += u64::from(event.lost_writes());
         match &event.kind {
             EventKind::Asked { request, client_request }
                 if client_request.client != ClientId::REPLICATION =>
@@ -203,7 +112,11 @@ impl Metrics {
                         let latency = answer.failure().is_none().then(|| open.since_first + *took);
                         self.summaries.answered(number, latency, event.at);
                     }
-                    self.answered(*request, &open, answer, *took);
+                    self.answered(&open, answer, *took);
+                    if !open.is_write && event.verdict().missed().is_some() {
+                        self.stale += 1;
+                        self.stale_gets += u64::from(!matches!(answer, Answer::Page(_)));
+                    }
                 }
             }
             EventKind::Delivered {
@@ -252,11 +165,6 @@ impl Metrics {
         }
     }
 
-    /// Whether this read was stale. Only the latest stale reads are known.
-    pub fn is_stale(&self, request: RequestId) -> bool {
-        self.latest_stale.contains(&request)
-    }
-
     /// The work of each node, by node number. Nodes without any may be missing at the end.
     pub fn nodes(&self) -> &[NodeWork] {
         &self.nodes
@@ -282,6 +190,8 @@ impl Metrics {
             reads: outcomes(&self.reads, &earlier.reads),
             writes: outcomes(&self.writes, &earlier.writes),
             stale: self.stale.saturating_sub(earlier.stale),
+            stale_gets: self.stale_gets.saturating_sub(earlier.stale_gets),
+            lost_writes: self.lost_writes.saturating_sub(earlier.lost_writes),
             retries: self.retries.saturating_sub(earlier.retries),
             failed_attempts: self.failed_attempts.since(&earlier.failed_attempts),
             ..self.clone()
@@ -295,23 +205,19 @@ impl Metrics {
     }
 
     fn asked(&mut self, id: RequestId, request: &ClientRequest, now: VirtualTime) {
-        let (key, is_write) = (request.key.clone(), request.action.is_write());
-        let acknowledged = if is_write { None } else { self.acknowledged.get(&key).cloned() };
-        let keeps_siblings = request.context.is_some();
         let since_first = self.next_retry.take();
         if since_first.is_some() {
             self.retries += 1;
             self.activity.open().retries += 1;
         } else {
-            self.activity.asked(&key);
+            self.activity.asked(&request.key);
         }
         let summary = self.summaries.asked(request, since_first.is_some(), now);
         let since_first = since_first.unwrap_or_default();
-        self.open
-            .insert(id, Open { key, is_write, keeps_siblings, acknowledged, since_first, summary });
+        self.open.insert(id, Open { is_write: request.action.is_write(), since_first, summary });
     }
 
-    fn answered(&mut self, request: RequestId, open: &Open, answer: &Answer, took: Duration) {
+    fn answered(&mut self, open: &Open, answer: &Answer, took: Duration) {
         let outcomes = if open.is_write { &mut self.writes } else { &mut self.reads };
         let slot = self.activity.open();
         if let Answer::Failed(failure) = answer {
@@ -322,20 +228,6 @@ impl Metrics {
         }
         outcomes.latency.record(open.since_first + took);
         slot.latency.record(open.since_first + took);
-        match answer {
-            Answer::Written { stamp } | Answer::Changed { stamp, .. } => {
-                self.acknowledged.acknowledge(&open.key, *stamp, open.keeps_siblings);
-            }
-            _ => {
-                let expected = open.acknowledged.as_ref();
-                let is_stale = expected.is_some_and(|expected| lacks(answer, expected));
-                if is_stale {
-                    self.stale += 1;
-                    self.latest_stale.truncate(STALE_KEPT - 1);
-                    self.latest_stale.insert(0, request);
-                }
-            }
-        }
     }
 
     fn noted(&mut self, node: NodeId, note: &Note) {
@@ -356,9 +248,6 @@ impl Metrics {
             }
             Note::ReadsPart { .. } => self.read_at(node),
             Note::Queues { entry, .. } => self.activity.index_updated(entry),
-            Note::Collected { key, stamp } | Note::GraceEnded { key, stamp } => {
-                self.acknowledged.collect(key, *stamp)
-            }
             _ => {}
         }
     }
@@ -373,18 +262,5 @@ impl Metrics {
             self.nodes.resize(node.index() + 1, NodeWork::default());
         }
         &mut self.nodes[node.index()]
-    }
-}
-
-/// Whether a successful response lacks an acknowledged write.
-fn lacks(answer: &Answer, expected: &Newest) -> bool {
-    match (answer, &expected.writes) {
-        (Answer::Siblings { context, .. }, Some(writes)) => {
-            let mut both = Context::clone(context);
-            both.join(writes);
-            both != **context
-        }
-        (Answer::Read { stamp, .. }, _) => *stamp < Some(expected.stamp),
-        _ => false,
     }
 }

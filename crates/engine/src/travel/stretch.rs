@@ -1,10 +1,10 @@
 //! Stretches: the parts of a run, of about equal work, whose events are kept or dropped together.
 
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use super::Moment;
 use crate::base::{EventSeq, insert_tightly};
-use crate::sim::Event;
+use crate::sim::{Event, Findings};
 
 /// A part of a run.
 pub(super) struct Stretch {
@@ -26,6 +26,8 @@ impl Stretch {
 pub(super) struct StoredEvents {
     unpacked: OnceLock<Vec<Event>>,
     packed: Option<Box<[u8]>>,
+    /// The findings of the packed events, each with the index of its event.
+    findings: Vec<(usize, Arc<Findings>)>,
     /// Whether packing was tried.
     is_packed: bool,
     count: usize,
@@ -36,7 +38,14 @@ impl From<Vec<Event>> for StoredEvents {
     fn from(mut events: Vec<Event>) -> Self {
         events.shrink_to_fit();
         let (count, last) = (events.len(), events.last().map(|last| last.seq));
-        Self { unpacked: events.into(), packed: None, is_packed: false, count, last }
+        Self {
+            unpacked: events.into(),
+            packed: None,
+            findings: Vec::new(),
+            is_packed: false,
+            count,
+            last,
+        }
     }
 }
 
@@ -44,7 +53,9 @@ impl StoredEvents {
     pub fn all(&self) -> &[Event] {
         self.unpacked.get_or_init(|| {
             let packed = self.packed.as_ref().expect("events are packed or not");
-            unpack(packed)
+            let mut events = unpack(packed);
+            self.findings.iter().for_each(|(at, it)| events[*at].findings = Some(Arc::clone(it)));
+            events
         })
     }
 
@@ -62,6 +73,8 @@ impl StoredEvents {
     pub fn pack(&mut self) {
         self.is_packed = true;
         if let Some(packed) = pack(self.all()) {
+            let findings = self.all().iter().map(|event| event.findings.clone()).enumerate();
+            self.findings = findings.filter_map(|(at, it)| Some((at, it?))).collect();
             self.packed = Some(packed);
             self.unpacked = OnceLock::new();
         }

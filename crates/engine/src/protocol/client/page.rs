@@ -181,6 +181,41 @@ impl PageRequest {
         self.order().is_some() || !is_full
     }
 
+    /// Returns the keys between which a query has to look. They may enclose more than its sort
+    /// range, so the caller filters again.
+    pub(crate) fn bounds(
+        &self,
+        first: &ItemKey,
+        sort: &SortRange,
+        after: Option<&ItemKey>,
+    ) -> (Bound<ItemKey>, Bound<ItemKey>) {
+        let named = |value: &KeyValue| {
+            let sort = AttributeValue::from(value.clone());
+            let key = Key::new(first.key().partition().clone().into(), Some(sort)).ok()?;
+            Some(first.with_key(key))
+        };
+        // A value that cannot be a key sets no bound.
+        let bound = |bound: &Bound<KeyValue>| match bound {
+            Bound::Included(value) => named(value).map_or(Bound::Unbounded, Bound::Included),
+            Bound::Excluded(value) => named(value).map_or(Bound::Unbounded, Bound::Excluded),
+            Bound::Unbounded => Bound::Unbounded,
+        };
+        let (mut from, mut to) = (bound(&sort.from), bound(&sort.to));
+        if let Some(after) = after {
+            // The page goes on after this item, unless its bound lies even further ahead.
+            let end = if self.reverse { &mut to } else { &mut from };
+            let is_inside = match &*end {
+                Bound::Included(other) | Bound::Excluded(other) if self.reverse => after <= other,
+                Bound::Included(other) | Bound::Excluded(other) => after >= other,
+                Bound::Unbounded => true,
+            };
+            if is_inside {
+                *end = Bound::Excluded(after.clone());
+            }
+        }
+        (from, to)
+    }
+
     /// Whether an item can follow after this one.
     pub fn goes_beyond(&self, last: &Key) -> bool {
         let Span::Collection { sort, .. } = &self.span else { return true };

@@ -359,6 +359,42 @@ impl Stream {
     }
 }
 
+impl Body {
+    /// Returns the versions of an item that it brings to its receiver.
+    pub(crate) fn versions_of(&self, item: &ItemKey) -> &[Version] {
+        let entries = match self {
+            Body::Write { key, version, .. }
+            | Body::Accept { key, version, .. }
+            | Body::Chosen { key, version }
+                if key == item =>
+            {
+                return std::slice::from_ref(version);
+            }
+            Body::Repair { key, held, .. } | Body::RepairConsistent { key, held }
+                if key == item =>
+            {
+                return held.versions();
+            }
+            body => body.entries(),
+        };
+        entries.iter().find(|(key, _)| key == item).map_or(&[], |(_, held)| held.versions())
+    }
+
+    /// Returns the items and index entries that a message of the background work carries.
+    pub fn entries(&self) -> &[(ItemKey, Held)] {
+        match self {
+            Body::Handoff { hints: entries, .. }
+            | Body::Sync(Sync::Entries { entries, .. } | Sync::Missing { entries, .. })
+            | Body::Stream(Stream::Part { entries, .. }) => entries,
+            Body::Stream(Stream::WithPast { part, .. }) => match &**part {
+                Stream::Part { entries, .. } => entries,
+                _ => &[],
+            },
+            _ => &[],
+        }
+    }
+}
+
 impl Message {
     /// Whether this contains anything about a table or its indexes. Votes and answers do not say
     /// which item they are about. That is no problem: the requests that wait for them are

@@ -8,7 +8,7 @@
 //! includes them, as it does when a single item is read.
 
 use std::collections::BTreeMap;
-use std::ops::{Bound, RangeBounds};
+use std::ops::RangeBounds;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -16,7 +16,6 @@ use serde::{Deserialize, Serialize};
 use super::Reader;
 use crate::base::{heap_sort, inserted};
 use crate::causality::{HybridTime, Stamp};
-use crate::data::{AttributeValue, Key, KeyValue};
 use crate::protocol::{PageRequest, SortRange, Span};
 use crate::ring::Token;
 use crate::storage::{Held, ItemKey, Version};
@@ -104,38 +103,6 @@ impl PageAsk {
         }
         has_room
     }
-
-    /// Returns the keys between which a query has to look. They may enclose more than its sort
-    /// range, so the caller filters again.
-    fn bounds(&self, first: &ItemKey, sort: &SortRange) -> (Bound<ItemKey>, Bound<ItemKey>) {
-        let named = |value: &KeyValue| {
-            let sort = AttributeValue::from(value.clone());
-            let key = Key::new(first.key().partition().clone().into(), Some(sort)).ok()?;
-            Some(first.with_key(key))
-        };
-        // A value that cannot be a key sets no bound.
-        let bound = |bound: &Bound<KeyValue>| match bound {
-            Bound::Included(value) => named(value).map_or(Bound::Unbounded, Bound::Included),
-            Bound::Excluded(value) => named(value).map_or(Bound::Unbounded, Bound::Excluded),
-            Bound::Unbounded => Bound::Unbounded,
-        };
-        let (mut from, mut to) = (bound(&sort.from), bound(&sort.to));
-        if let Some(after) = &self.after {
-            // The page goes on after this item, unless its bound lies even further ahead.
-            let end = if self.page.reverse { &mut to } else { &mut from };
-            let is_inside = match &*end {
-                Bound::Included(other) | Bound::Excluded(other) if self.page.reverse => {
-                    after <= other
-                }
-                Bound::Included(other) | Bound::Excluded(other) => after >= other,
-                Bound::Unbounded => true,
-            };
-            if is_inside {
-                *end = Bound::Excluded(after.clone());
-            }
-        }
-        (from, to)
-    }
 }
 
 impl Reader<'_> {
@@ -164,7 +131,7 @@ impl Reader<'_> {
             Some(value) => sort.contains(value),
             None => *sort == SortRange::ALL,
         };
-        let (from, to) = ask.bounds(&first, sort);
+        let (from, to) = ask.page.bounds(&first, sort, ask.after.as_ref());
         let bounds = (from.clone(), to.clone());
         let held = self.store.beside(&first, from, to).filter(|(key, _)| is_in(key));
         // A fallback keeps its hints apart from its own items. Here they are merged, so that all

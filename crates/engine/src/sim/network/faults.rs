@@ -211,6 +211,11 @@ impl Faults {
         self.links.iter().map(|((from, to), fault)| (*from, *to, *fault))
     }
 
+    /// Returns the fault of the link from one node to another.
+    pub fn link(&self, from: NodeId, to: NodeId) -> LinkFault {
+        self.links.get(&(from, to)).copied().unwrap_or(self.everywhere)
+    }
+
     /// Returns the delay added to each message and each disk sync of a node.
     pub fn slow_by(&self, node: NodeId) -> Duration {
         self.slow.get(&node).copied().unwrap_or_default()
@@ -307,7 +312,7 @@ impl Faults {
         let Address::Node(to) = to else {
             return FaultEffect { extra: slow, ..FaultEffect::default() };
         };
-        let fault = self.links.get(&(from, to)).copied().unwrap_or(self.everywhere);
+        let fault = self.link(from, to);
         let mut one_of_hundred = |share: u8| share > 0 && self.stream.below(100) < share.into();
         let loss = match self.splits.iter().any(|split| split.cuts(from, to)) {
             true => Some(Loss::Split),

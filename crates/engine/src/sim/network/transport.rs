@@ -13,10 +13,12 @@
 //! Requests, forwards and replies travel on connections, where nothing is duplicated.
 
 use super::{FaultEffect, Faults, Loss, Network, Traffic};
-use crate::base::{Duration, MessageId, NodeId, RequestId, VirtualTime};
+use crate::base::{Duration, MessageId, NodeId, Region, RequestId, VirtualTime};
 use crate::data::TableName;
+use crate::global::RegionFault;
 use crate::protocol::{Address, MESSAGE_LIFETIME, Message, MessageKind};
 use crate::ring::Zone;
+use crate::sim::causes::{Causes, Source};
 use crate::sim::time::{Agenda, ScheduledStep};
 use crate::sim::{Command, EventKind, Flight, Trace};
 
@@ -27,6 +29,7 @@ pub(in crate::sim) struct Transport<'w> {
     pub traffic: &'w mut Traffic,
     pub next_message: &'w mut MessageId,
     pub faults: &'w mut Faults,
+    pub causes: &'w Causes,
     pub agenda: &'w mut Agenda,
     pub trace: &'w mut Trace,
 }
@@ -38,6 +41,8 @@ pub(in crate::sim) struct Detour {
     /// The lower limit of the whole latency.
     pub least: Duration,
     pub is_lost: bool,
+    /// The regions of its sender and its receiver, if these differ.
+    pub regions: Option<[Region; 2]>,
 }
 
 impl Transport<'_> {
@@ -65,14 +70,42 @@ impl Transport<'_> {
             to,
             arrives_at,
         });
+        if passage.extra.0 > 0 {
+            self.trace.blame(|| self.causes.of_delay([from, to], self.faults));
+        }
+        if let Some(regions) = detour.regions {
+            self.blame_regions(regions, |fault| fault != RegionFault::Isolated);
+        }
         if let Some(why) = passage.loss {
             let arrival = ScheduledStep::Arrival { id, from, to, sent_at, message };
-            return self.record_loss(&arrival, arrives_at, why);
+            self.record_loss(&arrival, arrives_at, why);
+            self.blame_loss([from, to], why);
+            if let Some(regions) = detour.regions {
+                self.blame_regions(regions, |fault| fault == RegionFault::Isolated);
+            }
+            return;
         }
         if passage.is_duplicated {
             self.send_copy(id, [from, to], sent_at, message.clone(), passage.extra);
         }
         self.agenda.schedule(arrives_at, ScheduledStep::Arrival { id, from, to, sent_at, message });
+    }
+
+    /// Names the faults in the way of a message that was just lost. If its receiver is down or paused
+    /// too, that is a second cause.
+    fn blame_loss(&mut self, ends: [Address; 2], why: Loss) {
+        if let [Address::Node(from), Address::Node(to)] = ends {
+            self.trace.blame(|| self.causes.of_loss([from, to], why, self.faults));
+            self.trace.blame(|| self.causes.of_stop(to, self.faults));
+        }
+    }
+
+    fn blame_regions(&mut self, regions: [Region; 2], has_acted: fn(RegionFault) -> bool) {
+        let mut causes = self.causes.of(regions.map(Source::Region));
+        causes.retain(
+            |it| matches!(it.command, Command::SetRegionFault(_, fault) if has_acted(fault)),
+        );
+        self.trace.blame(|| causes);
     }
 
     /// Returns the zone for drawing latencies: the given one, or else that of the network in force, which
@@ -110,6 +143,9 @@ impl Transport<'_> {
             to,
             arrives_at,
         });
+        if extra.0 > 0 {
+            self.trace.blame(|| self.causes.of_delay([from, to], self.faults));
+        }
         self.agenda
             .schedule(arrives_at, ScheduledStep::Arrival { id: copy, from, to, sent_at, message });
     }
@@ -128,8 +164,10 @@ impl Transport<'_> {
         let mut latency = self.network.latency(self.zone_of(to), self.zone_of(from), kind);
         if !self.faults.is_quiet() {
             let passage = self.faults.passage(to, from, kind);
-            if passage.loss.is_some() {
-                return self.record_loss(&refusal, sent_at, Loss::NoWord);
+            if let Some((why, Address::Node(sender))) = passage.loss.zip(Some(sender)) {
+                self.record_loss(&refusal, sent_at, Loss::NoWord);
+                self.trace.blame(|| self.causes.of_stop(by, self.faults));
+                return self.trace.blame(|| self.causes.of_loss([by, sender], why, self.faults));
             }
             latency = latency + passage.extra;
         }
@@ -142,6 +180,7 @@ impl Transport<'_> {
             to,
             heard_at,
         });
+        self.trace.blame(|| self.causes.of_stop(by, self.faults));
         self.agenda.schedule(heard_at, refusal);
     }
 
@@ -176,6 +215,13 @@ impl Transport<'_> {
             until,
             why,
         });
+        match (why, flight.to) {
+            (Loss::TableDropped, _) => self.trace.blame(|| self.causes.latest()),
+            (Loss::Expired, Address::Node(node)) => {
+                self.trace.blame(|| self.causes.of([Source::Pause(node)]))
+            }
+            _ => {}
+        }
     }
 
     pub fn carry_out_on_message(&mut self, command: Command) {
@@ -200,6 +246,7 @@ impl Transport<'_> {
         let (flight, happening) = self.take_message(id);
         let why = if flight.refusal { Loss::NoWord } else { Loss::ByHand };
         self.record_loss(&happening, flight.arrives_at, why);
+        self.trace.blame(|| self.causes.latest());
     }
 
     fn delay(&mut self, id: MessageId, by: Duration) {
@@ -214,6 +261,7 @@ impl Transport<'_> {
             to,
             arrives_at,
         });
+        self.trace.blame(|| self.causes.latest());
         self.agenda.schedule(arrives_at, happening);
     }
 

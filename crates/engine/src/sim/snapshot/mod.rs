@@ -314,7 +314,8 @@ fn open(contents: Contents<'_>, bytes: usize) -> Option<Opened> {
     let (tag, exact) = contents.exact;
     let exact = (tag == EXACT_TAG).then(|| Exact::read(exact, &contents.data)).flatten();
     let world = exact.and_then(|exact| exact.into_world(&contents.data, bytes, contents.digest));
-    let Some(world) = world else { return contents.at_rest() };
+    let Some(mut world) = world else { return contents.at_rest() };
+    world.begin_findings();
     let Contents { engine, digest, .. } = contents;
     Some(Opened { world, engine, is_exact: true, digest, unfinished: Vec::new() })
 }

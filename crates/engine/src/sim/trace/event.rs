@@ -13,19 +13,57 @@ use crate::protocol::{Address, Answer, ClientRequest, MessageKind, Note};
 use crate::sim::command::live_encoding;
 use crate::sim::network::faults::Loss;
 use crate::sim::time::Clock;
-use crate::sim::{ArchiveProgress, ClusterConfig, Command, Unserved};
+use crate::sim::{ArchiveProgress, ClusterConfig, Command, GivenCommand, Unserved, Verdict};
 
 /// An event, with its time and its place in the trace.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Eq, Serialize, Deserialize)]
 pub struct Event {
     pub seq: EventSeq,
     pub at: VirtualTime,
     pub kind: EventKind,
+    #[serde(skip)]
+    pub(crate) findings: Option<Arc<Findings>>,
+}
+
+/// What the simulator knows about an event beside its kind. Few events have any.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Findings {
+    pub causes: Vec<Arc<GivenCommand>>,
+    pub verdict: Verdict,
+    pub lost_writes: u32,
+}
+
+/// Leaves the findings out, as digests do: a run that continues from a snapshot knows less of its past.
+impl PartialEq for Event {
+    fn eq(&self, other: &Self) -> bool {
+        (self.seq, self.at, &self.kind) == (other.seq, other.at, &other.kind)
+    }
+}
+
+impl Event {
+    pub fn new(seq: EventSeq, at: VirtualTime, kind: EventKind) -> Self {
+        Self { seq, at, kind, findings: None }
+    }
+
+    /// The commands that have caused it. The event of a command names that command.
+    pub fn causes(&self) -> &[Arc<GivenCommand>] {
+        self.findings.as_ref().map_or(&[], |it| &it.causes)
+    }
+
+    /// The verdict on the response, if this is [`EventKind::Answered`].
+    pub fn verdict(&self) -> &Verdict {
+        self.findings.as_ref().map_or(&Verdict::Fresh, |it| &it.verdict)
+    }
+
+    /// The number of acknowledged writes that are known to be lost from this event on.
+    pub fn lost_writes(&self) -> u32 {
+        self.findings.as_ref().map_or(0, |it| it.lost_writes)
+    }
 }
 
 // A run records hundreds of thousands of events. So what is large and rare is in a box. The
 // largest without one is `Started`, whose settings programs take by value.
-const _: () = assert!(size_of::<Event>() <= 144);
+const _: () = assert!(size_of::<EventKind>() <= 128);
 
 /// The kind of an event, with its details.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

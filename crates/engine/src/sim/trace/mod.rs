@@ -5,10 +5,15 @@ mod event_text;
 mod hash;
 mod response_text;
 
+pub(crate) use event::Findings;
 pub use event::{Event, EventKind};
 pub(super) use hash::TraceHash;
 
-use crate::base::{Digest, EventSeq, VirtualTime};
+use std::sync::Arc;
+
+use super::GivenCommand;
+use crate::base::{Digest, EventSeq, NodeId, VirtualTime};
+use crate::protocol::Address;
 
 /// Which events a trace records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,6 +30,13 @@ pub enum TraceMode {
     Watched,
     /// All events, their digest, and the run's commands.
     Full,
+}
+
+fn add_causes((event, mut causes): (&mut Event, Vec<Arc<GivenCommand>>)) {
+    causes.retain(|it| !event.causes().contains(it));
+    if !causes.is_empty() {
+        Arc::make_mut(event.findings.get_or_insert_default()).causes.append(&mut causes);
+    }
 }
 
 /// The events of a run since its origin.
@@ -78,12 +90,42 @@ impl Trace {
 
     #[inline]
     fn add(&mut self, at: VirtualTime, kind: EventKind) {
-        self.events.push(Event { seq: self.end(), at, kind });
+        self.events.push(Event::new(self.end(), at, kind));
         if self.is_full()
             && let Some(event) = self.events.last()
         {
             self.hash.push(&(at, &event.kind));
         }
+    }
+
+    /// Returns the findings of the event that was just recorded.
+    pub(super) fn findings(&mut self) -> &mut Findings {
+        let event = self.events.last_mut().expect("an event was just recorded");
+        Arc::make_mut(event.findings.get_or_insert_default())
+    }
+
+    /// Names the causes of the event that was just recorded.
+    #[inline]
+    pub(super) fn blame(&mut self, causes: impl FnOnce() -> Vec<Arc<GivenCommand>>) {
+        if self.is_full() {
+            self.events.last_mut().into_iter().zip([causes()]).for_each(add_causes);
+        }
+    }
+
+    /// Names the causes of a delay in the work that a node is doing now, in the last event of that work.
+    pub(super) fn blame_work(
+        &mut self,
+        now: VirtualTime,
+        node: NodeId,
+        causes: Vec<Arc<GivenCommand>>,
+    ) {
+        let mut latest = self.events.iter_mut().rev().take_while(|it| it.at == now);
+        let work = latest.find(|event| match event.kind {
+            EventKind::Delivered { to, .. } => to == Address::Node(node),
+            EventKind::Served { node: it, .. } | EventKind::Noted { node: it, .. } => it == node,
+            _ => false,
+        });
+        work.into_iter().zip([causes]).for_each(add_causes);
     }
 
     /// Records an event that is so frequent that only a full trace has it.

@@ -46,7 +46,7 @@ impl World {
             Command::RequestVia(node, request) => return Some(self.begin_via(Some(node), request)),
             command => command,
         };
-        self.record(|| EventKind::Commanded(Box::new(command.clone())));
+        self.record_command(&command);
         match command {
             Command::Archive(archiving) => return Backups::of(self).carry_out(archiving),
             Command::Request(_) | Command::RequestVia(..) => {
@@ -195,7 +195,7 @@ impl World {
         }
         let request = self.next_request.take();
         let client = client_request.client;
-        self.record(|| EventKind::Asked { request, client_request: Arc::clone(&client_request) });
+        self.record_request(request, &client_request);
         let is_admitted = self.admit(request, &mut client_request)
             && (self.streams.is_empty() || self.pass_streams(request, &client_request));
         if !self.queues.is_empty() {
@@ -304,8 +304,10 @@ impl World {
     ) {
         let (client, is_write) = (sent.client, sent.action.is_write());
         let (took, failure) = (self.now.since(began), answer.failure());
+        let verdict = self.verdict_on(request, sent, &answer);
         let answered = || EventKind::Answered { request, client, is_write, answer, took };
         self.trace.record_answer(self.now, answered);
+        self.record_verdict(client, verdict);
         if failure.is_some() && client == ClientId::FILL {
             self.fill_again(sent);
         } else if !self.retrying.is_empty() {

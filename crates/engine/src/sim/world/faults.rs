@@ -6,6 +6,7 @@ use super::World;
 use crate::base::{Duration, Error, MessageId, NodeId, RandomStream, Result, VirtualTime};
 use crate::protocol::{Address, MESSAGE_LIFETIME};
 use crate::sim::Flight;
+use crate::sim::causes::Source;
 use crate::sim::network::{Waiting, has_connection};
 use crate::sim::time::ScheduledStep;
 
@@ -159,6 +160,7 @@ impl World {
             false => self.faults.clocks.insert(node, clock),
         };
         self.record(|| EventKind::ClockSet { node, clock });
+        self.blame_command();
     }
 
     /// Crashes a node's process. Its disk may have more records than the process knew to be
@@ -188,6 +190,7 @@ impl World {
         self.agenda.forget(node);
         let survived = survived as u32;
         self.record(|| EventKind::Crashed { node, lost_records, survived, torn });
+        self.blame_command();
         self.clear_queue(node);
         // A topology may have reached the disk unnoticed. The node will follow it after its restart,
         // and a snapshot finds it there.
@@ -208,6 +211,8 @@ impl World {
         }
         let versions = self.machines[node.index()].wipe() as u32;
         self.record(|| EventKind::Wiped { node, versions });
+        self.blame_command();
+        self.record_erased();
     }
 
     /// Returns the paused node that would take this happening in, if there is one.
@@ -224,6 +229,7 @@ impl World {
             let (id, from, to) = (*id, *from, *to);
             let (request, kind) = (message.request, message.body.kind());
             self.record(|| EventKind::Held { message: id, request, kind, from, to });
+            self.blame([Source::Pause(node)]);
         }
         self.wait(node, Waiting::Happening(happening));
         self.drop_expired(node);

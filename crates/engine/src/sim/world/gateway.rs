@@ -7,6 +7,7 @@ use super::World;
 use crate::base::{ClientId, Duration, Error, RequestId, Result};
 use crate::data::{IndexName, IndexSchema, Resolution, TableName};
 use crate::protocol::{Action, Answer, Capability, ClientRequest, Failure, Transacted, Verdict};
+use crate::sim::causes::Source;
 use crate::sim::gateway::key_ranges;
 use crate::sim::services::GlobalTables;
 use crate::sim::time::ScheduledStep;
@@ -66,6 +67,7 @@ impl World {
         let mut refusal = None;
         if let Some(rule) = self.gateway.rule_for(request) {
             self.record(|| EventKind::RuleActed { request: id, rule: rule.to_string() });
+            self.blame([Source::of_rule(&rule)]);
             refusal = self.act(&rule, id, request);
         }
         let Some(answer) = refusal.or_else(|| self.throttle(request)) else { return true };
@@ -124,6 +126,7 @@ impl World {
     fn lag_for_one_read(&mut self, rule: &Rule, table: TableName) {
         let cause = Rule::once(rule.operation, Some(table.clone()), rule.fault).to_string();
         if self.gateway.stale.iter().all(|copy| copy.cause != cause) {
+            self.causes.derive(Source::Rule(cause.clone()), Source::of_rule(rule));
             let of_indexes = rule.fault == RequestFault::StaleIndex;
             self.fill(StaleCopy::new(table, cause, true), &|index| index.is_some() == of_indexes);
         }
@@ -177,7 +180,8 @@ impl World {
         let (at, stale) =
             copies.find_map(|(at, it)| Some((at, it.instead_of(request, answer)?)))?;
         let rule = self.gateway.stale[at].cause.clone();
-        self.record(|| EventKind::RuleActed { request: id, rule });
+        self.record(|| EventKind::RuleActed { request: id, rule: rule.clone() });
+        self.blame([Source::Rule(rule)]);
         if self.gateway.stale[at].is_for_one_read {
             self.gateway.stale.remove(at);
         }

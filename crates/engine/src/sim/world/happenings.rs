@@ -8,6 +8,7 @@ use crate::base::{Date, Duration, MessageId, Mutation, NodeId, RequestId, Virtua
 use crate::protocol::{
     Address, Answer, Body, Effect, Effects, Failure, Message, MessageKind, NodeInput, Reading,
 };
+use crate::sim::causes::Source;
 use crate::sim::machines::Retired;
 use crate::sim::network::Waiting;
 use crate::sim::time::ScheduledStep;
@@ -235,7 +236,12 @@ impl World {
     fn perform(&mut self, node: NodeId, effect: Effect) {
         match effect {
             Effect::Send { to, message } => self.send(Address::Node(node), to, message),
-            Effect::Append => self.machines[node.index()].append(),
+            Effect::Append => {
+                self.machines[node.index()].append();
+                if !self.causes.is_empty() {
+                    self.blame_disk(node);
+                }
+            }
             Effect::SetAlarm(at) => {
                 self.agenda.alarms.set(Address::Node(node), at.map(|at| at.max(self.now)));
             }
@@ -243,7 +249,7 @@ impl World {
                 self.agenda.timers.set(Address::Node(node), at.map(|at| at.max(self.now)));
             }
             Effect::Rebuilt => self.machines[node.index()].log.set_whole(),
-            Effect::Note(note) => self.record(|| EventKind::Noted { node, note }),
+            Effect::Note(note) => self.record_note(node, note),
             Effect::Follow(lists) => self.follow_topology(lists),
             Effect::Store(stored) => {
                 self.collect_sweep(node, &stored);
@@ -258,6 +264,9 @@ impl World {
     fn sync_if_pending(&mut self, node: NodeId) {
         let machine = &mut self.machines[node.index()];
         if let Some(lsn) = machine.begin_sync() {
+            if !self.causes.is_empty() {
+                self.causes.derive(Source::SlowSync(node), Source::Slow(node));
+            }
             let incarnation = machine.log.incarnation();
             let sync_time = self.network.sync_time(self.config.coordinator);
             let at = self.now + sync_time + self.faults.slow_by(node);

@@ -1,6 +1,7 @@
 //! The world, and how it advances from one step to the next.
 
 mod archive;
+mod blame;
 mod checks;
 mod commands;
 mod faults;
@@ -23,6 +24,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::catalog::Catalog;
+use super::causes::Causes;
 use super::clients::Clients;
 use super::machines::{Machine, Machines};
 use super::network::Transport;
@@ -32,6 +34,7 @@ use super::sample::stocked;
 use super::services::{GlobalTables, Transactions};
 use super::snapshot::Results;
 use super::time::{Agenda, Due, ScheduledStep};
+use super::verdict::Writes;
 use super::workload::Retrying;
 use super::{
     Calendar, ClusterConfig, Event, EventKind, Faults, Gateway, Network, NetworkPreset, RunLog,
@@ -98,6 +101,10 @@ pub struct World {
     pub(super) next_request: RequestId,
     pub(super) next_message: MessageId,
     pub(super) trace: Trace,
+    /// The commands behind the faults in force. No snapshot has them.
+    pub(super) causes: Causes,
+    /// The acknowledged writes, by which responses are judged. No snapshot has them.
+    pub(super) writes: Writes,
     pub(super) run: Arc<RunLog>,
     /// Number of steps since the origin.
     pub(super) happenings: u64,
@@ -179,6 +186,16 @@ impl World {
         self.initial = self.config;
         self.run = Arc::default();
         self.happenings = 0;
+        self.begin_findings();
+    }
+
+    /// Derives from the state what a run that begins here knows about its causes and its writes.
+    pub(super) fn begin_findings(&mut self) {
+        self.causes = if self.trace.is_full() { self.causes_in_force() } else { Causes::default() };
+        self.writes = Writes::default();
+        if self.trace.is_on() {
+            self.expect_open_requests();
+        }
     }
 
     /// Returns a cluster in which nothing has happened yet. Its nodes have not begun their work.
@@ -218,6 +235,8 @@ impl World {
             next_request: RequestId::default(),
             next_message: MessageId::default(),
             trace: Trace::new(TraceMode::Full),
+            causes: Causes::default(),
+            writes: Writes::default(),
             run: Arc::default(),
             happenings: 0,
             custom: None,
@@ -335,8 +354,8 @@ impl World {
     /// Returns the network at work.
     #[inline]
     fn transport(&mut self) -> Transport<'_> {
-        let Self { now, network, traffic, next_message, faults, agenda, trace, .. } = self;
-        Transport { now: *now, network, traffic, next_message, faults, agenda, trace }
+        let Self { now, network, traffic, next_message, faults, causes, agenda, trace, .. } = self;
+        Transport { now: *now, network, traffic, next_message, faults, causes, agenda, trace }
     }
 
     pub(super) fn record(&mut self, kind: impl FnOnce() -> EventKind) {
@@ -400,7 +419,8 @@ impl World {
         let streams = self.streams.values().map(Log::weight).sum::<usize>();
         let queued = self.queues.iter().map(|it| it.len()).sum::<usize>() * size_of::<Work>();
         let steps = self.agenda.queue().len() * happening;
-        FIXED + machines.sum::<usize>() + tables + streams + queued + steps
+        let writes = self.writes.weight_beside(earlier.map(|it| &it.writes));
+        FIXED + machines.sum::<usize>() + tables + streams + queued + steps + writes
     }
 }
 

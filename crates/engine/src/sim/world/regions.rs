@@ -185,6 +185,7 @@ impl World {
             Address::Node(node) => of_node(node).unwrap_or(own),
         });
         let (extra, is_lost) = (links.latency(from, to), !links.connects(from, to));
-        Some(Detour { extra, is_lost, ..Detour::default() })
+        let regions = (from != to).then_some([from, to]);
+        Some(Detour { extra, is_lost, regions, ..Detour::default() })
     }
 }

@@ -22,6 +22,12 @@ impl World {
 
     fn change_table(&mut self, name: &TableName, schema: Option<TableSchema>) {
         self.machines.iter_mut().for_each(|machine| machine.node.release_tables());
+        let indexes = self.tables.get(name).map(|it| &it.indexes);
+        match &schema {
+            Some(schema) if indexes == Some(&schema.indexes) => {}
+            Some(schema) => self.writes.follow_indexes(schema),
+            None => self.writes.forget(name),
+        }
         self.tables.set(name, schema);
         self.follow_schema(name);
         for number in 0..self.config.nodes {

@@ -14,6 +14,7 @@ use crate::ring::{
     Change, ChangeId, Forecast, OperatorRequest, PreferenceLists, Token, Topology, TopologyChange,
     Zone,
 };
+use crate::sim::causes::Source;
 use crate::sim::machines::{Machine, Retired};
 
 impl World {
@@ -194,8 +195,12 @@ impl World {
 
     /// Records a request for a change, adds its new machine, and informs all nodes.
     pub(super) fn request_topology_change(&mut self, request: OperatorRequest) {
+        let id = ChangeId(self.operator_requests.len() as u32 + 1);
+        self.causes.begin(Source::Change(id));
         if let OperatorRequest::Change(Change::Replace { node, .. }) = &request {
             self.machines[node.index()].retired = Some(Retired::Replaced);
+            self.causes.retire(*node);
+            self.record_erased();
         }
         if let OperatorRequest::Change(change) = &request
             && let Some(node) = change.newcomer()
@@ -219,7 +224,6 @@ impl World {
                 self.configure_nodes();
             }
         }
-        let id = ChangeId(self.operator_requests.len() as u32 + 1);
         self.operator_requests.push((id, request));
         (0..self.config.nodes).for_each(|number| self.send_operator_requests(NodeId(number)));
     }
@@ -252,6 +256,7 @@ impl World {
     /// Retires the machine of a node that has left.
     pub(super) fn retire(&mut self, node: NodeId) {
         self.machines[node.index()].retire();
+        self.causes.retire(node);
         self.agenda.forget(node);
         self.clear_queue(node);
     }

@@ -8,6 +8,7 @@ use super::World;
 use crate::base::{Duration, Error, RequestId, Result, VirtualTime, WorkloadId};
 use crate::data::Resolution;
 use crate::protocol::{Capability, ClientRequest, Cost, Failure};
+use crate::sim::causes::Source;
 use crate::sim::time::ScheduledStep;
 
 /// Requests of a workload without an end between two checks of its memory.
@@ -125,6 +126,7 @@ impl World {
         let id = self.agenda.free_workload().expect("one too many is refused");
         let running = Running::begin(id, workload, &self.machines, (self.config.seed, self.now));
         self.agenda.workloads.push((id, running.ends()));
+        self.causes.begin(Source::Workload(id));
         self.retrying.begin(id, retries, self.config.seed, self.now);
         self.wait_for_next(Box::new(running));
     }
@@ -138,6 +140,7 @@ impl World {
     fn set_rate(&mut self, id: WorkloadId, rate: u32) {
         if let Some(mut running) = self.take_workload(id) {
             running.workload.rate = rate;
+            self.causes.begin(Source::Workload(id));
             self.wait_for_next(running);
         }
     }
