@@ -77,7 +77,7 @@ fn compare(configuration: &Configuration) -> Result<Compared> {
 /// A row of the table: its title, and a cell for each configuration.
 type Row = (&'static str, fn(&Compared) -> String);
 
-const ROWS: [Row; 22] = [
+const ROWS: [Row; 23] = [
     ("Reads", |it| it.results.reads.latency.total().to_string()),
     ("  p50", |it| latency(&it.results.reads, 500)),
     ("  p90", |it| latency(&it.results.reads, 900)),
@@ -90,6 +90,7 @@ const ROWS: [Row; 22] = [
     ("  p90", |it| latency(&it.results.writes, 900)),
     ("  p99", |it| latency(&it.results.writes, 990)),
     ("  p99.9", |it| latency(&it.results.writes, 999)),
+    ("  lost", |it| share(it.results.lost_writes, it.results.writes.latency.total())),
     ("  failed", |it| share(it.results.writes.failed, it.results.writes.total())),
     ("Failed while nodes are down", |it| {
         share(it.results.outage.failed, it.results.outage.requests)

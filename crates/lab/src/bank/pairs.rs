@@ -17,7 +17,7 @@ use ringscope_engine::expression::{Placeholders, Update};
 use ringscope_engine::protocol::{
     Action, Answer, Change, Condition, Guard, Part, Transacted, Transaction, Write,
 };
-use ringscope_engine::sim::{Command, World};
+use ringscope_engine::sim::{Command, Guarantees, World};
 use ringscope_engine::storage::ItemKey;
 
 /// The length of a slot, in typical message delays.
@@ -47,8 +47,9 @@ pub(super) struct Pairs<'a> {
 impl<'a> Pairs<'a> {
     pub fn new(plan: &'a Plan) -> Self {
         let sets_clock = plan.commands().any(|it| matches!(it, Command::SetClock { .. }));
-        let promises = crate::check::Promises::of(&plan.config);
-        let has_plain_writes = promises.exclusive && promises.orders_plain_writes(sets_clock);
+        let guarantees = Guarantees { has_wrong_clock: sets_clock, ..Guarantees::new(plan.config) };
+        let has_plain_writes =
+            guarantees.rounds_meet_plain_writes() && guarantees.orders_plain_writes();
         Self {
             plan,
             has_plain_writes,
@@ -185,7 +186,7 @@ mod tests {
     use super::*;
     use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, with_mutation};
     use ringscope_engine::protocol::MessageKind;
-    use ringscope_engine::sim::{ClusterConfig, EventKind};
+    use ringscope_engine::sim::{ClusterConfig, EventKind, Guarantees};
 
     /// C misses a transaction's lock of x, and coordinates a put of x. Then y is written, and only
     /// after that the transaction locks y. Random runs meet this too rarely for a test.

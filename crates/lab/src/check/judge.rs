@@ -102,7 +102,7 @@ impl Checker {
         let known = self.known(request);
         let (key, returned) = (known.key, known.before.highest_returned);
         if self.keeps_real_time()
-            && self.is_strict()
+            && self.guarantees.keeps_writes()
             && known.context.is_none()
             && self.meets_plain_writes(request)
             && let Some(returned) = returned.filter(|returned| stamp <= *returned)
@@ -175,7 +175,7 @@ impl Checker {
         self.check_not_below(request, key, own_floor, stamp, Invariant::AcknowledgedIsRead)?;
         if self.meets_usual_writes(request) && self.meets_plain_writes(request) {
             self.check_not_below(request, key, acknowledged, stamp, Invariant::AcknowledgedIsRead)?;
-            if self.promises.monotonic {
+            if self.guarantees.is_monotonic() {
                 self.check_not_below(request, key, returned, stamp, Invariant::RealTimeOrder)?;
             }
         }

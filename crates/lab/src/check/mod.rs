@@ -26,9 +26,8 @@ use known::{Known, KnownItem};
 use ringscope_engine::base::{NodeId, RequestId, VirtualTime};
 use ringscope_engine::causality::{Context, Dot, Stamp};
 use ringscope_engine::data::Resolution;
-use ringscope_engine::protocol::{Capability, QuorumMode, ReadRepair, Timestamps};
 use ringscope_engine::ring::Placement;
-use ringscope_engine::sim::{ClusterConfig, Event, EventKind};
+use ringscope_engine::sim::{Event, EventKind, Guarantees, Lookup};
 use ringscope_engine::storage::ItemKey;
 
 pub(super) use pages::is_in;
@@ -37,65 +36,10 @@ pub(super) use rest::{index_lag, why_not_at_rest};
 
 type Verdict = Result<(), Violation>;
 
-/// The promises of a configuration, while few enough disks are lost.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Promises {
-    n: u8,
-    r: u8,
-    w: u8,
-    /// Reads see every acknowledged write, because R + W > N.
-    strict: bool,
-    /// No read returns a lower stamp than a read before it.
-    monotonic: bool,
-    /// Acknowledged writes survive the loss of a disk.
-    survives_losses: bool,
-    /// Maximum number of disks that may be lost at a time without losing data.
-    losses: usize,
-    /// The same for the promises of consensus rounds.
-    losses_for_rounds: usize,
-    /// The votes of every round overlap those of every plain write.
-    pub exclusive: bool,
-    timestamps: Timestamps,
-}
-
-impl Promises {
-    pub fn of(config: &ClusterConfig) -> Self {
-        let is_strict = config.modes.quorum == QuorumMode::Strict;
-        let strict = is_strict && config.r + config.w > config.n;
-        Self {
-            n: config.n,
-            r: config.r,
-            w: config.w,
-            strict,
-            monotonic: strict && config.modes.repair == ReadRepair::Blocking,
-            survives_losses: is_strict,
-            losses: usize::from(config.w) - 1,
-            losses_for_rounds: usize::from(config.w.max(config.n / 2 + 1)) - 1,
-            exclusive: config.modes.has(Capability::Log)
-                || is_strict && config.w.max(config.n / 2 + 1) + config.w > config.n,
-            timestamps: if config.modes.has(Capability::Log) {
-                Timestamps::Arrival
-            } else {
-                config.modes.timestamps
-            },
-        }
-    }
-
-    /// Whether a plain write gets a stamp above all that was acknowledged or read before it began.
-    pub fn orders_plain_writes(&self, any_clock_set: bool) -> bool {
-        self.survives_losses
-            && match self.timestamps {
-                Timestamps::Arrival => true,
-                Timestamps::Quorum => self.strict,
-                Timestamps::Wall | Timestamps::Hlc => !any_clock_set,
-            }
-    }
-}
-
 /// The checker, with its knowledge of a run.
 #[derive(Default)]
 pub(super) struct Checker {
-    promises: Promises,
+    guarantees: Guarantees,
     keeps_siblings: bool,
     /// Whether items expire.
     expires: bool,
@@ -112,12 +56,7 @@ pub(super) struct Checker {
     commanded: u64,
     /// Nodes that have lost their disk and are not rebuilt.
     losses: Vec<NodeId>,
-    any_disk_lost: bool,
     any_index_dropped: bool,
-    any_clock_set: bool,
-    any_ring_change: bool,
-    too_many_lost: bool,
-    too_many_lost_for_rounds: bool,
     /// Whether a crash left records on a disk that the node did not yet know to be durable.
     pub has_survivors: bool,
     /// A digest of all responses so far, and of their times.
@@ -130,7 +69,7 @@ impl Checker {
         let mut coverage = Coverage::default();
         coverage.add_if(config.placement == Placement::EqualRanges, Situation::EqualRanges);
         Self {
-            promises: Promises::of(config),
+            guarantees: Guarantees::new(*config),
             keeps_siblings: *resolution == Resolution::Siblings,
             items: KnownItem::all(plan),
             coverage,
@@ -158,9 +97,9 @@ impl Checker {
         self.losses.len() + usize::from(!self.losses.contains(&node))
     }
 
-    /// Whether reads must return acknowledged writes.
-    fn is_strict(&self) -> bool {
-        self.promises.strict && !self.too_many_lost
+    /// Whether a request of this kind must find the acknowledged writes that have the cluster's W.
+    fn finds(&self, lookup: Lookup) -> bool {
+        self.guarantees.finds(lookup, self.guarantees.config.w).is_ok()
     }
 
     fn fail(&self, invariant: Invariant, what: impl FnOnce() -> String) -> Verdict {
@@ -218,7 +157,7 @@ impl Checker {
 
     /// Whether plain writes and reads follow real time.
     fn keeps_real_time(&self) -> bool {
-        self.promises.monotonic && self.promises.orders_plain_writes(self.any_clock_set)
+        self.guarantees.is_monotonic() && self.guarantees.orders_plain_writes()
     }
 
     fn number_of(&self, key: &ItemKey) -> usize {

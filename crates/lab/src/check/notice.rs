@@ -53,7 +53,7 @@ impl Checker {
             Command::Heal => coverage.add(Situation::Heal),
             Command::Slow { by, .. } => coverage.add_if(by.0 > 0, Situation::Slow),
             Command::SetClock { skew, drift_ppm, .. } => {
-                self.any_clock_set = true;
+                self.guarantees.has_wrong_clock = true;
                 coverage.add_if(skew.is_some_and(|skew| skew.0 != 0), Situation::Skew);
                 coverage.add_if(drift_ppm.is_some_and(|ppm| ppm != 0), Situation::Drift);
             }
@@ -118,7 +118,7 @@ impl Checker {
     }
 
     fn notice_topology(&mut self, change: &TopologyChange) {
-        self.any_ring_change = true;
+        self.guarantees.has_ring_changed = true;
         match change {
             // The new node has the data of the replaced one.
             TopologyChange::Done(Change::Replace { node, .. }) => {
@@ -134,12 +134,10 @@ impl Checker {
 
     /// Records that the data on a node's disk is lost permanently.
     fn lose(&mut self, node: NodeId) {
-        self.any_disk_lost = true;
         if !self.losses.contains(&node) {
             self.losses.push(node);
         }
-        self.too_many_lost |= self.losses.len() > self.promises.losses;
-        self.too_many_lost_for_rounds |= self.losses.len() > self.promises.losses_for_rounds;
+        self.guarantees.lost_disks = self.guarantees.lost_disks.max(self.losses.len());
     }
 
     fn notice_mechanism(&mut self, note: &Note) {

@@ -7,6 +7,7 @@ use super::Checker;
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::protocol::Action;
+use ringscope_engine::sim::{ClusterConfig, Lookup};
 
 /// An acknowledged write with its own W.
 #[derive(Clone, Copy, Debug)]
@@ -26,33 +27,29 @@ impl Checker {
 
     pub(super) fn has_lowered_w(&self, request: RequestId) -> bool {
         let known = self.known(request);
-        known.is_write && known.own_quorum.is_some_and(|w| w < self.promises.w)
+        known.is_write && known.own_quorum.is_some_and(|w| w < self.guarantees.config.w)
     }
 
     /// Whether a read must find the acknowledged writes that have at least the cluster's W.
     pub(super) fn meets_usual_writes(&self, read: RequestId) -> bool {
-        match self.known(read).own_quorum {
-            Some(r) => self.overlaps(r, self.promises.w),
-            None => self.is_strict(),
+        let known = self.known(read);
+        let ClusterConfig { n, r, w, .. } = self.guarantees.config;
+        match known.action {
+            Action::Get => self.finds(Lookup::Get(known.own_quorum.unwrap_or(r))),
+            _ if !known.in_round => self.finds(Lookup::Consistent),
+            _ if self.items[usize::from(known.key)].has_plain_writes => self.finds(Lookup::Round),
+            // Each write of the item has the votes of a round.
+            _ => self.guarantees.finds(Lookup::Round, w.max(n / 2 + 1)).is_ok(),
         }
     }
 
     /// Returns the writes with their own W that a get must find.
     pub(super) fn own_writes_met_by(&self, read: RequestId) -> impl Iterator<Item = &OwnWrite> {
         let known = self.known(read);
-        let r = known.own_quorum.unwrap_or(self.promises.r);
+        let r = known.own_quorum.unwrap_or(self.guarantees.config.r);
         let earlier = &self.items[usize::from(known.key)].own_writes[..known.before.own_writes];
-        earlier.iter().filter(move |write| known.action == Action::Get && self.overlaps(r, write.w))
-    }
-
-    fn overlaps(&self, r: u8, w: u8) -> bool {
-        let promises = &self.promises;
-        // Rebuilds and changes of the ring ask as many nodes as the cluster's R and W require.
-        let smallest = promises.r.min(promises.w).min(promises.n / 2 + 1);
-        let is_kept = match w < promises.w {
-            true => !self.any_disk_lost && !self.any_ring_change,
-            false => !self.too_many_lost && (r >= smallest || !self.any_ring_change),
-        };
-        promises.survives_losses && is_kept && r + w > promises.n
+        earlier.iter().filter(move |write| {
+            known.action == Action::Get && self.guarantees.finds(Lookup::Get(r), write.w).is_ok()
+        })
     }
 }

@@ -10,6 +10,7 @@ use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Item, KeyValue};
 use ringscope_engine::protocol::{Action, LocalOrder, Page, PageRequest, Span};
+use ringscope_engine::sim::Lookup;
 use ringscope_engine::storage::ItemKey;
 
 impl Checker {
@@ -53,11 +54,12 @@ impl Checker {
         let content = content_of(index.map(|index| &page.items[index].1));
         let Before { acknowledged, highest_returned: returned, .. } =
             self.known(request).pages[usize::from(number)];
-        let meets = self.promises.exclusive || !self.items[usize::from(number)].is_mixed();
-        if self.is_strict() && meets {
+        let meets = self.guarantees.rounds_meet_plain_writes()
+            || !self.items[usize::from(number)].is_mixed();
+        if self.finds(Lookup::Consistent) && meets {
             let floors = [
                 (acknowledged, Invariant::AcknowledgedIsRead),
-                (returned.filter(|_| self.promises.monotonic), Invariant::RealTimeOrder),
+                (returned.filter(|_| self.guarantees.is_monotonic()), Invariant::RealTimeOrder),
             ];
             for (floor, invariant) in floors {
                 if !self.is_deleted_since(number, floor, found) {

@@ -74,8 +74,8 @@ impl Checker {
     /// return it or a newer one.
     fn floor(&self, number: u8, at: HybridTime, acknowledgements: usize) -> Option<Stamp> {
         let item = &self.items[usize::from(number)];
-        let meets = self.promises.exclusive || !item.is_mixed();
-        let is_promised = self.promises.survives_losses && !self.too_many_lost && meets;
+        let meets = self.guarantees.rounds_meet_plain_writes() || !item.is_mixed();
+        let is_promised = self.guarantees.is_strict() && self.guarantees.keeps_writes() && meets;
         let until = item.stamps[..acknowledgements].iter().filter(|stamp| stamp.time <= at);
         until.max().copied().filter(|_| is_promised)
     }

@@ -120,7 +120,9 @@ impl Checker {
     /// Returns the difference between an index and its table, if it is still allowed. After the loss
     /// of a disk, or if an index was dropped and added again, background work has to find it.
     pub fn lag(&self, world: &World) -> Option<String> {
-        (self.any_disk_lost || self.any_index_dropped).then(|| index_lag(world)).flatten()
+        (self.guarantees.lost_disks > 0 || self.any_index_dropped)
+            .then(|| index_lag(world))
+            .flatten()
     }
 
     /// Checks a world at rest.
@@ -185,17 +187,14 @@ impl Checker {
 
     /// Checks whether a write may be missing at the end, with no version that replaced it.
     fn check_may_go(&self, key: u8, known: &Known, stamp: Stamp, held: Option<&Held>) -> Verdict {
-        let survives = match self.promises.survives_losses {
-            true => !self.too_many_lost,
-            false => !self.any_disk_lost,
-        };
+        let survives = self.guarantees.keeps_writes();
         let is_acknowledged = self.items[usize::from(key)]
             .acknowledged
             .iter()
             .any(|write| self.known(*write).stamp == Some(stamp));
         let invariant = match () {
             () if survives && is_acknowledged => Invariant::AcknowledgedSurvives,
-            () if !self.any_disk_lost && known.is_durable => Invariant::DurableSurvives,
+            () if self.guarantees.lost_disks == 0 && known.is_durable => Invariant::DurableSurvives,
             () => return Ok(()),
         };
         let is_back = self.is_resurrection(key, stamp, held.map(Held::stamp));

@@ -115,17 +115,12 @@ impl Checker {
         self.items[usize::from(key)].ballots.get(&stamp.dot) == Some(&stamp)
     }
 
-    /// Whether few enough disks were lost for the promises of rounds.
-    fn keeps_promises(&self) -> bool {
-        !self.too_many_lost_for_rounds
-    }
-
     /// Whether the request sees every plain write that was acknowledged before. A round need not,
     /// unless its votes overlap those of plain writes, or the item has no plain writes.
     pub(super) fn meets_plain_writes(&self, request: RequestId) -> bool {
         let known = self.known(request);
         let item = &self.items[usize::from(known.key)];
-        !known.in_round || self.promises.exclusive || !item.has_plain_writes
+        !known.in_round || self.guarantees.rounds_meet_plain_writes() || !item.has_plain_writes
     }
 
     /// Records the result of a request, and checks its condition if it has one.
@@ -184,7 +179,7 @@ impl Checker {
     /// Records that a conditional write replaced this version. No other write may do so.
     fn record_replacement(&mut self, key: u8, request: RequestId, replaced: Stamp) -> Verdict {
         let other = self.items[usize::from(key)].replacements.insert(replaced, request);
-        match other.filter(|_| self.keeps_promises()) {
+        match other.filter(|_| self.guarantees.keeps_promises()) {
             None => Ok(()),
             Some(other) => self.fail(Invariant::OneConditionWins, || {
                 format!("{other} and {request} both replaced {replaced}")
@@ -195,7 +190,10 @@ impl Checker {
     /// Checks that no acknowledged write lies between a version and the one that replaced it on
     /// condition.
     pub(super) fn check_replaced(&self) -> Verdict {
-        if !self.keeps_promises() || self.too_many_lost || !self.promises.exclusive {
+        if !self.guarantees.keeps_promises()
+            || !self.guarantees.keeps_writes()
+            || !self.guarantees.rounds_meet_plain_writes()
+        {
             return Ok(());
         }
         for item in &self.items {
@@ -225,11 +223,11 @@ impl Checker {
     /// Whether [`Invariant::RegisterLinearizable`] is promised for an item.
     fn promises_order(&self, item: &KnownItem) -> bool {
         match item.has_plain_writes {
-            false => self.keeps_promises(),
+            false => self.guarantees.keeps_promises(),
             true => {
-                self.promises.orders_plain_writes(self.any_clock_set)
-                    && !self.too_many_lost
-                    && (self.promises.exclusive || !item.has_rounds)
+                self.guarantees.orders_plain_writes()
+                    && self.guarantees.keeps_writes()
+                    && (self.guarantees.rounds_meet_plain_writes() || !item.has_rounds)
             }
         }
     }

@@ -55,6 +55,8 @@ pub fn figures(compared: &Compared) -> Vec<(&'static str, String)> {
             results.busiest().map(|it| hundredths(it * 100.0)).unwrap_or_default(),
         ),
         ("longest_queue", results.longest_queue().map(|it| it.to_string()).unwrap_or_default()),
+        ("writes_lost", results.lost_writes.to_string()),
+        ("writes_lost_percent", hundredths(results.lost_share() * 100.0)),
     ]);
     all
 }

@@ -95,6 +95,8 @@ pub struct Results {
     pub stale: u64,
     /// The first one of them, and when it was answered.
     pub first_stale: Option<(RequestId, VirtualTime)>,
+    /// Acknowledged writes that an earlier write has beaten, or whose copies are gone.
+    pub lost_writes: u64,
     /// The requests while nodes were down or cut off.
     pub outage: Outage,
     /// The messages of requests.
@@ -146,6 +148,11 @@ impl Results {
     /// The share of successful reads that were stale, from 0 to 1.
     pub fn stale_share(&self) -> f64 {
         self.stale as f64 / self.reads.latency.total().max(1) as f64
+    }
+
+    /// The share of acknowledged writes that are lost, from 0 to 1.
+    pub fn lost_share(&self) -> f64 {
+        self.lost_writes as f64 / self.writes.latency.total().max(1) as f64
     }
 
     /// Messages and bytes for each request, background work included.

@@ -14,6 +14,8 @@ pub enum Operation {
 /// One finding. Configurations are named by their position.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Remark {
+    /// This share of the acknowledged writes is lost, from 0 to 1. `without`: a configuration that loses none.
+    Lost { which: usize, share: f64, without: Option<usize> },
     /// The median latency differs. `times`: how many times as fast `fast` is as `slow`. `others`:
     /// the same for the other kind of operation, which may be slower; `None` if it is about equal.
     Faster { operation: Operation, fast: usize, slow: usize, times: f64, others: Option<f64> },
@@ -32,21 +34,28 @@ pub enum Remark {
 /// Medians count as equal if they differ by less than this factor.
 const NOTABLE: f64 = 1.05;
 
-/// Sums up the differences: speed first, then its price.
+/// Sums up the differences: lost writes first, as no speed makes up for them; then speed, and its price.
 pub fn remarks(compared: &[Compared]) -> Vec<Remark> {
     let results: Vec<&Results> = compared.iter().map(|it| &it.results).collect();
     let speed = faster(&results, Operation::Read).or_else(|| faster(&results, Operation::Write));
-    let mut remarks = vec![speed.unwrap_or(Remark::EquallyFast)];
     let greatest = |share: fn(&Results) -> f64| {
         let shares = results.iter().map(|it| share(it)).enumerate();
         let (which, most) = shares.max_by(|a, b| a.1.total_cmp(&b.1))?;
         let none = results.iter().position(|results| share(results) == 0.0);
         (most > 0.0).then_some((which, most, none))
     };
+    let lost = greatest(Results::lost_share).map(|(which, share, without)| Remark::Lost {
+        which,
+        share,
+        without,
+    });
+    let mut remarks =
+        Vec::from_iter(lost.into_iter().chain([speed.unwrap_or(Remark::EquallyFast)]));
     let has_reads = results.iter().any(|results| results.reads.latency.total() > 0);
     match greatest(Results::stale_share) {
         Some((which, share, fresh)) => remarks.push(Remark::Stale { which, share, fresh }),
-        None if has_reads => remarks.push(match stale_at_once(compared) {
+        // A read that misses a lost write is not stale, but no better.
+        None if has_reads && lost.is_none() => remarks.push(match stale_at_once(compared) {
             Some((which, share)) => Remark::StaleAtOnce { which, share },
             None => Remark::NeverStale,
         }),
@@ -94,6 +103,13 @@ impl Remark {
             None => format!("with {}", name(which)),
         };
         match *self {
+            Remark::Lost { which, share, without } => {
+                format!(
+                    "{}% of the acknowledged writes are lost {}.",
+                    percent(share),
+                    with(which, without)
+                )
+            }
             Remark::Faster { operation, fast, slow, times, others } => {
                 let (these, those) = match operation {
                     Operation::Read => ("Reads", "writes"),

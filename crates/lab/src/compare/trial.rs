@@ -255,6 +255,7 @@ impl Trial {
             writes: self.metrics.writes,
             stale: self.metrics.stale,
             first_stale: self.first_stale,
+            lost_writes: self.metrics.lost_writes,
             outage: self.outages.outage,
             requested,
             background,

@@ -48,7 +48,7 @@ fn figure(history: &History, whole: &History, name: &str) -> Option<u64> {
         "attempts" => Some(metrics.reads.total() + metrics.writes.total() + metrics.retries),
         "queue" => queues().map(|it| it.waiting.into()).max(),
         "busy" => queues().map(|it| it.busy_percent.into()).max(),
-        "stale" => Some(metrics.stale),
+        "stale" => Some(metrics.stale_gets),
         "latency" => mean_latency_us(events),
         "outage" => {
             pauses_us(whole, world.now()).iter().map(|[from, to]| (to - from) / 1_000).max()
