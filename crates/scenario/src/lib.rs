@@ -22,6 +22,7 @@
 //! | `check` | decides whether a run is linearizable |
 //! | `report` | the output of lines that only read |
 //! | `session` | runs lines and scripts: time, snapshots, branches |
+//! | [`account`] | the messages and votes of one request |
 //! | [`why`] | explains a result |
 //! | [`lesson`] | lessons, and their goals |
 //!
@@ -29,6 +30,7 @@
 //!
 //! Must not depend on: the page, the file system.
 
+pub mod account;
 mod check;
 mod interpret;
 mod keys;

@@ -21,7 +21,6 @@ use crate::protocol::Answer;
 use crate::ui::widgets::result_strip::strip;
 use ringscope_page::address::Destination;
 use ringscope_page::data::table::{Attributes, current_table};
-use ringscope_page::ring::headline::lost_write;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::story::Story;
 use ringscope_page::{data, text};
@@ -110,9 +109,7 @@ fn result(props: &PanelProps) -> Html {
 
 fn request(props: &PanelProps, story: &Story) -> Html {
     let _names = props.view.scene.names.apply();
-    let is_stale = props.view.metrics.is_stale(story.request);
-    let lost = lost_write(&props.view.scene, story).filter(|_| !is_stale);
-    let mut status = lost.unwrap_or_else(|| story.status(is_stale));
+    let mut status = story.status(props.view.scene.item.as_deref());
     status.title.push('.');
     let json = match &story.answer {
         Some((Answer::Read { item: Some(item), .. }, _)) => Some(item.to_json()),

@@ -13,7 +13,7 @@ use ringscope_page::inspector::{Leg, Part, RequestFacts, VersionName};
 use ringscope_page::session::Question;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::shell::view::View;
-use ringscope_page::story::{Arrow, Fate, ReplicaVote, Story};
+use ringscope_page::story::{Arrow, Fate, ReplicaVote, Story, arrow_name};
 use ringscope_page::text;
 use ringscope_page::text::number;
 
@@ -34,15 +34,9 @@ pub(super) fn details(about: &RequestFacts, view: &View, driver: &Handle) -> Htm
     html! {
         <section key="request" class="details" aria-label={text!("Request {request}", request = story.request)}>
             <h3>{ text!("Request {request}", request = story.request) }<span class="badge-word">{ state }</span></h3>
-            <p>{ story.words() }</p>
+            <p class={classes!(story.verdict.is_anomaly().then_some("stale-words"))}>{ story.words() }</p>
             if story.answer.is_some() && !about.is_to_come && view.scene.offers_why() {
                 <p>{ why::button("why-request", Question::About(story.request), driver) }</p>
-            }
-            if view.metrics.is_stale(story.request) {
-                <p class="hint stale-words">
-                    { text!("Stale read: a newer version had already been acknowledged before this \
-                       request was sent.") }
-                </p>
             }
             if let Some(focus) = focus {
                 <h4>{ text!("Current versions on the replicas") }</h4>
@@ -166,7 +160,7 @@ fn messages(story: &Story, driver: &Handle) -> Html {
     let row = |arrow: &Arrow| {
         let fate = match arrow.fate {
             Fate::UnderWay => text!("in progress").to_owned(),
-            Fate::Delivered => number(arrow.arrives_at.since(arrow.sent_at)),
+            Fate::Delivered => number(arrow.arrives_at.since(arrow.sent.at)),
             Fate::Refused { .. } => text!("refused").to_owned(),
             Fate::Lost { .. } => text!("lost").to_owned(),
             Fate::Waiting => text!("waiting").to_owned(),
@@ -175,7 +169,7 @@ fn messages(story: &Story, driver: &Handle) -> Html {
         html! {
             <tr>
                 <td>{ link(driver, Selection::Message(arrow.message), name) }</td>
-                <td>{ arrow.name() }</td>
+                <td>{ arrow_name(arrow) }</td>
                 <td>{ address_link(driver, arrow.from) }{ " → " }{ address_link(driver, arrow.to) }</td>
                 <td class="number">{ fate }</td>
             </tr>

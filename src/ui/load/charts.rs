@@ -56,6 +56,7 @@ pub fn ChartsPanel(props: &PanelProps) -> Html {
             </div>
             { latencies(&metrics, &props.driver) }
             { staleness(&metrics) }
+            { lost_writes(&metrics) }
             { work(&metrics, &props.driver) }
             { traffic(&props.view) }
         </>
@@ -150,6 +151,20 @@ fn staleness(metrics: &Metrics) -> Html {
             </p>
             <div class="share" aria-hidden="true"><i style={part(share)}></i></div>
             <p id="stale-rate">{ summary }</p>
+        </section>
+    }
+}
+
+fn lost_writes(metrics: &Metrics) -> Html {
+    let (lost, writes) = (metrics.lost_writes, metrics.writes.latency.total());
+    let [lost, writes] = [lost, writes.max(lost)].map(|it| grouped(it as usize));
+    html! {
+        <section class="details" aria-label={text!("Lost writes")}>
+            <h3>{ text!("Lost writes") }</h3>
+            <p class="hint">
+                { text!("An acknowledged write is lost if an earlier write has a higher timestamp, or if all its copies are gone.") }
+            </p>
+            <p id="lost-writes">{ text!("{lost} of {writes} writes were lost.", lost, writes) }</p>
         </section>
     }
 }

@@ -59,8 +59,7 @@ pub fn next_steps(props: &PanelProps, last: Html) -> Html {
         // Like the door, Explore begins with three buttons.
         all.truncate(2);
     }
-    let is_stale =
-        props.view.scene.story.as_ref().is_some_and(|it| props.view.metrics.is_stale(it.request));
+    let is_stale = props.view.scene.story.as_ref().is_some_and(|it| it.is_stale());
     let is_any_down = props.view.scene.focus.iter().flat_map(|it| &it.replicas).any(|it| !it.up);
     // The third button ends a fault, or its effects.
     let has_fault = is_any_down || all.iter().any(|it| it.key == "h");

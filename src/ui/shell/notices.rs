@@ -31,6 +31,7 @@ pub fn notices(page: &Page) -> Html {
     html! {
         <div class="notices">
             { mistakes(page) }
+            { replay(page) }
             { saving::warning(&page.driver) }
             <div role="status">{ for toast }</div>
             <GuessedEncoding />
@@ -51,6 +52,20 @@ fn mistakes(page: &Page) -> Html {
         <div class="note" role="alert" id="address-mistakes">
             <div>{ for mistakes.iter().map(|mistake| html! { <p>{ mistake.clone() }</p> }) }</div>
             <button class="icon" aria-label={text!("Dismiss")} onclick={dismiss}>{ "✕" }</button>
+        </div>
+    }
+}
+
+/// The sign of a replay, with its way back. The panel Why? has its own.
+fn replay(page: &Page) -> Html {
+    let Some(change) = page.view.replayed_change.as_ref().filter(|_| !page.layout.explains())
+    else {
+        return Html::default();
+    };
+    html! {
+        <div class="note" id="replay-notice">
+            <p>{ text!("This branch is a replay with one change: {change}.", change) }</p>
+            <button id="leave-replay" onclick={page.driver.performs(Action::LeaveReplay)}>{ text!("Back to your branch") }</button>
         </div>
     }
 }
@@ -168,8 +183,8 @@ impl Feature for KnownFork {
 fn fork(page: &Page) -> Option<Html> {
     let known = KnownFork::of(&page.driver);
     let fork = page.driver.ask(newest_fork).filter(|fork| Some(fork.branch) > known.0.get())?;
-    // The panel has its own way back from a replay.
-    if page.layout.explains() {
+    // A replay has its own way back.
+    if page.layout.explains() || page.view.replayed_change.is_some() {
         known.0.set(Some(fork.branch));
         return None;
     }

@@ -111,6 +111,9 @@ pub fn WhyPanel(PanelProps { driver, .. }: &PanelProps) -> Html {
                 </p>
             }
             <h3 id="why-question" tabindex="-1" aria-live="polite">{ &view.question }</h3>
+            if !view.rows.is_empty() {
+                <button type="button" class="link" id="to-what-if" onclick={|_| reveal("#what-if")}>{ text!("Go to What if") }</button>
+            }
             if let Some(problem) = &view.problem { <p class="problem" role="alert">{ problem }</p> }
             if let Some(subject) = &view.subject { <p class="hint">{ subject }</p> }
             <ol id="why-steps" onpointerleave={on(driver, |why, session| why.point(session, None))}>{ for steps }</ol>

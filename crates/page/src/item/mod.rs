@@ -18,9 +18,8 @@ use ringscope_engine::base::{Date, Duration, EventSeq, NodeId, heap_sort};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Expiry, Item, TableName};
 use ringscope_engine::expiry::{expires_at, is_expired};
-use ringscope_engine::index;
 use ringscope_engine::partition::{ReplicaRole, ReplicaStatus};
-use ringscope_engine::protocol::{Answer, Body, Note, Stream, Sync};
+use ringscope_engine::protocol::{Answer, Body, Note};
 use ringscope_engine::ring::Positions;
 use ringscope_engine::sim::{EventKind, Origin, Replica, World};
 use ringscope_engine::storage::{Held, ItemKey, Version};
@@ -100,32 +99,6 @@ impl ItemState {
             && self.log.changes.iter().any(|it| it.node == node && it.kind == ChangeKind::Collected)
     }
 
-    /// Returns the stamps of an acknowledged write that has lost against an earlier one, and of that one:
-    /// if the request is that write, or a read after it that has returned the earlier one.
-    pub fn loss_in(&self, story: &Story) -> Option<[Stamp; 2]> {
-        let requests = &self.log.requests;
-        let winner_against = |write: &Story| {
-            let own = write
-                .written()
-                .filter(|it| write.client_request.context.is_none() && self.is_old(*it))?;
-            let is_concurrent = |stamp| {
-                requests
-                    .iter()
-                    .any(|it| it.written() == Some(stamp) && it.answered > Some(write.first))
-            };
-            let is_earlier =
-                |it: &Stamp| self.log.number(*it) < self.log.number(own) && !is_concurrent(*it);
-            let higher = self.log.versions().map(|it| it.stamp).filter(|it| *it > own);
-            Some([own, higher.filter(is_earlier).max()?])
-        };
-        let Some((Answer::Read { stamp: Some(read), .. }, _)) = story.answer else {
-            return winner_against(story);
-        };
-        let mut before =
-            requests.iter().rev().filter(|it| it.answered.is_some_and(|it| it < story.first));
-        before.find(|it| it.written().is_some()).and_then(winner_against).filter(|it| it[1] == read)
-    }
-
     /// Green for a newest version, amber for an older one.
     pub fn tone(&self, stamp: Stamp) -> Tone {
         if self.is_old(stamp) { Tone::Warn } else { Tone::Good }
@@ -202,17 +175,7 @@ pub fn copies(replicas: &[Replica]) -> impl Iterator<Item = &Version> {
 
 /// Returns the items, without index entries, that a message of the background work carries.
 pub fn items_in(body: &Body) -> impl Iterator<Item = &(ItemKey, Held)> {
-    let entries: &[(ItemKey, Held)] = match body {
-        Body::Handoff { hints: entries, .. }
-        | Body::Sync(Sync::Entries { entries, .. } | Sync::Missing { entries, .. })
-        | Body::Stream(Stream::Part { entries, .. }) => entries,
-        Body::Stream(Stream::WithPast { part, .. }) => match &**part {
-            Stream::Part { entries, .. } => entries,
-            _ => &[],
-        },
-        _ => &[],
-    };
-    entries.iter().filter(|(key, _)| !key.is_entry())
+    body.entries().iter().filter(|(key, _)| !key.is_entry())
 }
 
 /// The time of a stamp, or its number in a cluster that counts versions instead.
@@ -254,23 +217,6 @@ pub fn keys_of<'a>(world: &'a World, table: &'a TableName) -> impl Iterator<Item
     let stores = world.preference_lists().members().iter().filter_map(|node| world.store(*node));
     let stored = stores.flat_map(|store| store.of_table(table));
     stored.filter(|(_, held)| held.live().next().is_some()).map(|(key, _)| key)
-}
-
-/// Returns an item for which a query of an index has returned an entry that the item no longer had when
-/// the query began.
-pub(crate) fn stale_entry(world: &World, story: &Story) -> Option<ItemKey> {
-    let Some((Answer::Page(page), _)) = &story.answer else { return None };
-    let age = world.now().since(story.began);
-    let table = world.table(&story.page()?.source.as_index()?.0)?;
-    page.items.iter().find_map(|(key, returned)| {
-        let item = index::base_of(table, key)?;
-        let is_older = |it: &&Version| world.date().since(Date(it.stamp.time.clock_us())) >= age;
-        let version = newest(world, &item).filter(is_older)?;
-        let mut entries = index::entries(table, &item, version);
-        let is_current =
-            entries.any(|it| it.key == *key && it.version.item.as_ref() == Some(returned));
-        (!is_current).then(|| item.clone())
-    })
 }
 
 /// The events that concern one item on one branch. After a jump its log is built again, and reading

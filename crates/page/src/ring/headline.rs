@@ -1,11 +1,12 @@
 //! The status above the ring. It is about the same thing as the ring: the latest that the user did, or
 //! that matters.
 
+use std::collections::BTreeSet;
 use std::mem::discriminant;
 
 use super::commanded::of_command;
 use super::scene::Scene;
-use crate::item::{Failover, ItemState, stale_entry};
+use crate::item::{ChangeKind, Failover};
 use crate::load::{activity, traffic};
 use crate::session::forecast::title;
 use crate::session::opening::is_untouched;
@@ -109,33 +110,19 @@ pub(super) fn names(nodes: impl Iterator<Item = NodeId>) -> String {
 }
 
 fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Status {
-    let is_stale = session.history().metrics().is_stale(story.request)
-        || scene.stale_reads.contains(&story.request);
-    let with_values = |item: &ItemState| {
-        let value = item.read_in(&story.answer.as_ref()?.0)?.long;
-        let newest = item.value_of(item.newest.as_ref()?).long;
-        let detail = text!("The newest version is {newest}.", newest);
-        let detail = story.rule_words().unwrap_or(detail);
-        Some(Status::new(Tone::Warn, text!("Stale read: {value}", value), detail))
-    };
-    let item = scene.item.as_ref().filter(|_| is_stale);
-    let status = item.and_then(|it| with_values(it)).or_else(|| lost_write(scene, story));
-    let mut status = status.unwrap_or_else(|| story.status(is_stale));
+    let mut status = story.status(scene.item.as_deref());
     if let Some((Answer::ConditionFailed { .. }, _)) = story.answer
         && story.client_request.client.0 > 0
     {
         let client = scene.client_name(story.client_request.client);
         status.title = text!("Condition failed: {client} wrote nothing", client);
     }
-    if !scene.names_replicas && status.tone != Tone::Bad && story.page().is_none() {
+    if !scene.names_replicas
+        && status.tone != Tone::Bad
+        && story.page().is_none()
+        && !story.verdict.is_anomaly()
+    {
         status.detail = placement(scene, &story.client_request.key);
-    }
-    if let Some(item) = stale_entry(session.world(), story) {
-        let detail = text!(
-            "{key} has changed, but its entry in the index has not yet.",
-            key = item.in_table()
-        );
-        return Status::new(Tone::Warn, text!("Stale answer"), detail);
     }
     if status.tone == Tone::Good && story.page().is_some_and(|page| !page.is_scan()) {
         let key = &story.client_request.key;
@@ -148,24 +135,6 @@ fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Status {
         status.detail = place + " " + &status.detail;
     }
     status
-}
-
-/// The status of a write that has lost against an earlier one, or of a read that has returned that one.
-pub fn lost_write(scene: &Scene, story: &Story) -> Option<Status> {
-    let item = scene.item.as_ref()?;
-    let value = |stamp| Some(item.values.of_item(item.log.version(stamp)?.item.as_deref()).long);
-    let [lost, earlier] = item.loss_in(story)?.map(value);
-    let (lost, earlier) = lost.zip(earlier)?;
-    let title = match story.is_write() {
-        true => text!("Write succeeded, but is lost: {lost}", lost),
-        false => text!("Read returned an earlier write: {earlier}", earlier),
-    };
-    let detail = text!(
-        "The later write ({lost}) has a lower timestamp than the earlier one ({earlier}).",
-        lost,
-        earlier
-    );
-    Some(Status::new(Tone::Warn, title, detail))
 }
 
 /// Explains which node an item belongs to, without a mention of replicas.
@@ -317,6 +286,13 @@ fn is_behind(scene: &Scene, node: NodeId) -> bool {
     scene.focus.iter().flat_map(|it| &it.replicas).any(|it| it.node == node && it.stale)
 }
 
+/// Names a node that has got a version of the item in focus, and all others that have got it in the same way.
+fn repaired(scene: &Scene, node: NodeId, stamp: Stamp, cause: Cause) -> String {
+    let changes = scene.item.iter().flat_map(|it| &it.log.changes);
+    let nodes = changes.filter(|it| it.kind == ChangeKind::Stored(stamp, cause)).map(|it| it.node);
+    names(BTreeSet::from_iter(nodes.chain([node])).into_iter())
+}
+
 fn of_note(scene: &Scene, node: NodeId, note: &Note) -> Option<Status> {
     let key = || Some(scene.focus.as_ref()?.key.in_table());
     let good =
@@ -368,10 +344,15 @@ fn of_note(scene: &Scene, node: NodeId, note: &Note) -> Option<Status> {
             text!("A repair gave {node} a version that is not the newest", node),
             item_words(scene).unwrap_or_default(),
         ),
-        Note::Applied { cause: Cause::Handoff, .. } => {
-            good(text!("Hinted handoff repaired {node}", node))
-        }
-        _ => good(text!("Anti-entropy repaired {node}", node)),
+        Note::Applied { cause: Cause::Handoff, stamp, .. } => good(text!(
+            "Hinted handoff repaired {node}",
+            node = repaired(scene, node, *stamp, Cause::Handoff)
+        )),
+        Note::Applied { cause: Cause::AntiEntropy, stamp, .. } => good(text!(
+            "Anti-entropy repaired {node}",
+            node = repaired(scene, node, *stamp, Cause::AntiEntropy)
+        )),
+        _ => return None,
     })
 }
 

@@ -208,7 +208,7 @@ pub fn votes(story: &Story) -> Option<Row> {
     };
     let short = text!("{have} of {needed}", have, needed);
     let Overrides { r, w, .. } = story.client_request.overrides;
-    let long = match (story.round, story.quorum().filter(|_| r.or(w).is_some())) {
+    let long = match (story.round, story.quorum_words().filter(|_| r.or(w).is_some())) {
         (Some(_), _) => format!("{short} {}", story.quorum_name()),
         (None, Some(quorum)) => format!("{short} ({quorum})"),
         (None, None) if needed == 1 => text!("{have} of 1 vote", have),
@@ -238,7 +238,7 @@ pub fn notes(scene: &Scene, item: &ItemState, client: ClientId) -> Vec<Row> {
     let earlier_read = before.filter(|it| !it.is_write() && scene.guide.is_some());
     let rows = match newest.is_write() {
         // The write has outdated any other earlier read.
-        true => [earlier_read.filter(|it| scene.stale_reads.contains(&it.request)), write],
+        true => [earlier_read.filter(|it| it.is_stale()), write],
         false => [write.or(earlier_read), Some(newest)],
     };
     let mut rows = Vec::from_iter(rows.into_iter().filter_map(noted));
@@ -272,12 +272,12 @@ fn note(scene: &Scene, item: &ItemState, story: &Story) -> Option<Row> {
             return word(tone, &item.written_by(story)?.long);
         }
         None => (Tone::Plain, text!("writes"), item.written_by(story)?),
-        Some(answer) if item.loss_in(story).is_some() => match story.is_write() {
+        Some(answer) if story.is_outranked() => match story.is_write() {
             true => (Tone::Warn, text!("lost:"), item.written_by(story)?),
             false => (Tone::Warn, text!("read:"), item.read_in(answer)?),
         },
         Some(_) if story.is_write() => (Tone::Good, text!("wrote"), item.written_by(story)?),
-        Some(answer) if scene.stale_reads.contains(&story.request) => {
+        Some(answer) if story.is_stale() => {
             (Tone::Warn, text!("stale read:"), item.read_in(answer)?)
         }
         Some(answer) => (Tone::Good, text!("read:"), item.read_in(answer)?),

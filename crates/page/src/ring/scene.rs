@@ -159,8 +159,6 @@ pub struct Scene {
     pub counts_versions: bool,
     /// In a game about several items, the versions and the replicas of each.
     pub at_stake: Vec<(ItemState, Vec<Replica>)>,
-    /// The reads of the item in focus that were stale.
-    pub stale_reads: Vec<RequestId>,
     pub items: Items,
     /// The items that a workload uses most, with their shares of its requests in percent.
     pub hot: Vec<(ItemKey, u8)>,
@@ -243,9 +241,6 @@ impl Scene {
         // The end of a value may be the point of a game.
         let item = item.map(|it| Rc::new(if board.is_some() { it.widened() } else { it }));
         let requests = item.as_ref().map_or(&[][..], |item| &item.log.requests);
-        let is_stale = |story: &&Story| {
-            session.history().metrics().is_stale(story.request) || missed_write(story, requests)
-        };
         let hides_result = session.guide.as_ref().is_some_and(|it| it.hides_result);
         let story = session.story().filter(|story| !(hides_result && story.is_over()));
         let nodes = world.node_statuses();
@@ -273,7 +268,6 @@ impl Scene {
             vacated: vacated(session).unwrap_or_default(),
             balanced: moved_range(session),
             roles: roles.iter().flatten().map(|it| (it.node, it.role)).collect(),
-            stale_reads: requests.iter().filter(is_stale).map(|story| story.request).collect(),
             clients: clients(session, requests),
             board: board.cloned(),
             guide: session.guide.clone(),
@@ -387,17 +381,6 @@ impl Scene {
             .filter(move |(keeper, ..)| *keeper == node)
             .map(|(_, owner, n)| (*owner, *n))
     }
-}
-
-/// Whether a read has returned a version that an earlier, acknowledged request had replaced. The metrics
-/// forget an item once it is deleted, and so miss one that comes back.
-fn missed_write(read: &Story, requests: &[Story]) -> bool {
-    let Some((Answer::Read { stamp: Some(returned), item: Some(_), .. }, _)) = &read.answer else {
-        return false;
-    };
-    requests.iter().filter(|it| it.is_delete() && it.written() > Some(*returned)).any(|delete| {
-        delete.answer.as_ref().is_some_and(|(_, took)| delete.began + *took <= read.began)
-    })
 }
 
 fn newcomer(session: &PageSession) -> Option<NodeId> {

@@ -10,9 +10,11 @@ use crate::text;
 use ringscope_engine::base::{Duration, NodeId};
 use ringscope_engine::data::{AttributeValue, Item, Key, KeyAttribute, KeyKind, Number, TableName};
 use ringscope_engine::protocol::Capability;
+use ringscope_engine::sim::Verdict;
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
 use ringscope_scenario::Line;
+use ringscope_scenario::account::Quorum;
 
 /// Time after an item's expiry within which it is deleted.
 const SWEPT_WITHIN: Duration = Duration::from_ms(2_000);
@@ -287,8 +289,10 @@ fn write(scene: &Scene) -> Suggestion {
 
 /// After a stale read from one replica, the same node is asked again, and waits for two.
 fn read(target: &Target) -> Suggestion {
-    let Scene { story, stale_reads, nodes, .. } = target.scene;
-    let stale = story.as_ref().filter(|it| stale_reads.contains(&it.request) && it.needed == 1);
+    let Scene { story, nodes, .. } = target.scene;
+    let stale = story.as_ref().filter(|it| {
+        matches!(it.verdict, Verdict::Stale(_)) && it.quorum() == Quorum::Read && it.needed == 1
+    });
     match stale.filter(|it| !it.has_log).and_then(|it| it.coordinator) {
         Some(node) if nodes[node.index()].up && target.replicas().len() > 1 => {
             Suggestion::of(text!("Read with R = {r}", r = 2), "r", target.get_via(node, None, 2))

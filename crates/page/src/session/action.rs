@@ -40,6 +40,8 @@ pub enum Action {
     FocusRequest(RequestId),
     /// Asks the panel Why? for an explanation.
     AskWhy(Question),
+    /// Returns from a replay of What if.
+    LeaveReplay,
     /// Whether background traffic is drawn.
     ShowGossip(bool),
     /// Replaces the cluster with the one that the page opens with, at normal speed, and offers to undo that.
@@ -107,6 +109,7 @@ impl PageSession {
             Action::ChooseTable(table) => self.requests.table = Some(table),
             Action::FocusRequest(request) => self.requests.focus_request(request),
             Action::AskWhy(question) => self.explained.question = Some(question),
+            Action::LeaveReplay => self.leave_replay(),
             Action::ShowGossip(is_shown) => self.shows_gossip = is_shown,
             Action::Reset => self.reset(opening::begin_again),
             Action::ResetToFlights => self.reset(opening::begin_flights_again),

@@ -180,7 +180,7 @@ mod tests {
 
     fn after(at: u64, kind: EventKind) -> AlteredMessages {
         let mut strays = AlteredMessages::default();
-        let event = Event { seq: ringscope_engine::base::EventSeq(0), at: VirtualTime(at), kind };
+        let event = Event::new(ringscope_engine::base::EventSeq(0), VirtualTime(at), kind);
         strays.tell(&event, |message| (message == M).then(sent));
         strays
     }

@@ -58,6 +58,8 @@ pub struct View {
     pub headline: Headline,
     /// Whether a demonstration is being played.
     pub is_demonstrating: bool,
+    /// In a replay of What if, its change.
+    pub replayed_change: Option<String>,
     pub config: ClusterConfig,
     pub network: NetworkPreset,
     pub playing: bool,
@@ -106,7 +108,7 @@ fn listed(session: &PageSession, story: &Story) -> String {
     let others = session.stories().take(LISTED).filter(|it| it.client_request.key == *key);
     let values = Values::of(
         session.world().table(key.table()),
-        &others.filter_map(Story::content).collect::<Vec<_>>(),
+        &others.filter_map(|it| it.content()).collect::<Vec<_>>(),
     );
     match story.content() {
         Some(item) => format!("{time} · {}: {}", story.title(), values.of_item(Some(item)).long),
@@ -139,6 +141,7 @@ impl View {
             revision: 0,
             headline: Headline::of(session, &scene),
             is_demonstrating: session.act_shown().is_some(),
+            replayed_change: session.replay().map(|it| it.change.clone()),
             scene,
             config: *world.config(),
             network: world.network(),

@@ -1,6 +1,7 @@
 //! The status of a request in two short lines: the result, and its figures.
 
-use super::{QuorumState, ReplicaVote, Story, transactions};
+use super::{QuorumState, Story, transactions, voter_name};
+use crate::item::ItemState;
 use crate::text;
 use crate::text::counts;
 use crate::text::protocol::{reason, rule_words};
@@ -51,9 +52,10 @@ impl Status {
 }
 
 impl Story {
-    /// Returns the status. `is_stale`: the read missed a write that had already been acknowledged.
-    pub fn status(&self, is_stale: bool) -> Status {
-        let status = self.result_status(is_stale);
+    /// Returns the status. `item` has the names of the values, if it is the item of this request.
+    pub fn status(&self, item: Option<&ItemState>) -> Status {
+        let usual = self.result_status();
+        let status = self.anomaly_status(item, &usual).unwrap_or(usual);
         match self.rule_words().filter(|_| self.answer.is_some()) {
             Some(detail) => Status { detail, ..status },
             None => status,
@@ -64,18 +66,13 @@ impl Story {
         self.rule.as_ref().map(|rule| text!("Rule applied: {rule}", rule = rule_words(rule)))
     }
 
-    fn result_status(&self, is_stale: bool) -> Status {
+    fn result_status(&self) -> Status {
         let Some((answer, took)) = &self.answer else { return self.open_status() };
         let took = counts::span(*took);
         let votes = self.votes_detail();
         let good = |title: String| Status::new(Tone::Good, title, votes.clone());
         let warn = |title: &str| Status::new(Tone::Warn, title, votes.clone());
         match answer {
-            _ if is_stale => Status::new(
-                Tone::Warn,
-                text!("Stale read in {took}", took),
-                text!("A newer version had already been acknowledged. {votes}", votes),
-            ),
             Answer::Written { .. } | Answer::Changed { .. } if self.is_delete() => {
                 good(text!("Delete succeeded in {took}", took))
             }
@@ -167,13 +164,13 @@ impl Story {
 
     /// Names the replicas whose votes counted, those that answered later, and repairs and hints.
     fn votes_detail(&self) -> String {
-        let voters = |vote| Vec::from_iter(self.ballots_with(vote).map(ReplicaVote::name));
+        let voters = |vote| Vec::from_iter(self.ballots_with(vote).map(voter_name));
         let (counted, late) = (voters(Vote::Counted), voters(Vote::Late));
         if counted.is_empty() {
             return String::new();
         }
         let names = counts::list(&counted);
-        let mut sentences = Vec::from_iter(self.quorum().map(|quorum| quorum + "."));
+        let mut sentences = Vec::from_iter(self.quorum_words().map(|quorum| quorum + "."));
         sentences.push(match self.is_write() {
             true => text!("Acknowledged by {names}.", names),
             false if self.is_search() && counted.len() > 1 => {

@@ -1,6 +1,8 @@
 //! Stories of whole scenarios.
 
 use super::*;
+use ringscope_engine::base::RequestId;
+use ringscope_engine::protocol::Vote;
 use ringscope_scenario::Session;
 
 fn story_of(script: &str) -> Story {
@@ -39,7 +41,7 @@ fn sloppy_write_names_the_hint_and_says_that_it_counts() {
     let story = story_of("cluster quorum=sloppy\ncrash B\nput T k '{}' w=3\nrun");
     let stands_in = story.ballots.iter().find(|ballot| ballot.owner != ballot.replica);
     if let Some(ballot) = stands_in {
-        assert_eq!(ballot.name(), format!("{} for B", ballot.replica));
+        assert_eq!(voter_name(ballot), format!("{} for B", ballot.replica));
     }
     assert!(story.words().contains("stores a hint for B. The hint counts"), "{}", story.words());
 }
@@ -75,14 +77,14 @@ fn a_queued_round_says_what_it_waits_for() {
 #[test]
 fn a_delete_is_not_called_a_write() {
     let story = story_of("cluster\nput T k '{}'\ndelete T k\nrun");
-    assert!(story.status(false).title.starts_with("Delete succeeded in "));
+    assert!(story.status(None).title.starts_with("Delete succeeded in "));
     assert!(story.words().starts_with("Delete succeeded ("));
 }
 
 #[test]
 fn the_status_names_the_quorum_that_was_used() {
     let story = story_of("cluster w=2\nput T k '{}' w=1\nrun");
-    assert!(story.status(false).detail.starts_with("W\u{a0}=\u{a0}1. "));
+    assert!(story.status(None).detail.starts_with("W\u{a0}=\u{a0}1. "));
 }
 
 #[test]
@@ -92,6 +94,6 @@ fn status_count_and_marks_agree_on_the_votes_of_a_failed_write() {
             story_of(&format!("cluster nodes=3 seed={seed}\ncrash C\nput T k '{{}}' w=3\nrun"));
         let marks = story.ballots.iter().filter(|it| it.vote == Some(Vote::Counted)).count();
         assert_eq!((story.counted(), marks), (2, 2), "seed {seed}");
-        assert!(story.status(false).detail.starts_with(&format!("{marks} of 3 votes")));
+        assert!(story.status(None).detail.starts_with(&format!("{marks} of 3 votes")));
     }
 }

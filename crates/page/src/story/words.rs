@@ -1,12 +1,13 @@
 //! Describes a request in sentences.
 
-use super::{Arrow, Fallback, Fate, QuorumState, Repair, ReplicaVote, RoundPhase, Story};
+use super::{Arrow, Fallback, Fate, QuorumState, Repair, RoundPhase, Story, voter_name};
 use crate::text;
 use crate::text::counts;
 use crate::text::protocol::reason;
 use ringscope_engine::base::{Duration, NodeId, joined};
 use ringscope_engine::protocol::{Action, Answer, Condition, Guard, Page, Vote, Write};
 use ringscope_engine::ring::Swap;
+use ringscope_scenario::account::Quorum;
 
 /// Names the results of a vector search, the nearest one first.
 fn nearest_words(page: &Page) -> String {
@@ -22,6 +23,7 @@ impl Story {
             None if self.is_transaction() => self.step_status().detail,
             None => self.open_words(),
         }];
+        sentences.extend(self.verdict_words());
         sentences.extend(self.attempt_words());
         sentences.extend(self.moving_range_words());
         sentences.extend(self.stale_words());
@@ -37,7 +39,7 @@ impl Story {
         match self.round {
             Some(RoundPhase::Queued { .. } | RoundPhase::Preparing) => text!("promises"),
             Some(RoundPhase::Accepting { .. }) => text!("votes"),
-            None if self.is_write() => "W",
+            None if self.is_write() && self.quorum() != Quorum::Timestamps => "W",
             None => "R",
         }
     }
@@ -184,7 +186,7 @@ impl Story {
     }
 
     fn with_votes(&self, what: &str, took: Duration) -> String {
-        let voters = joined(self.ballots_with(Vote::Counted).map(ReplicaVote::name), ", ");
+        let voters = joined(self.ballots_with(Vote::Counted).map(voter_name), ", ");
         match self.needed {
             0 if self.has_log => format!("{what} ({took:#})."),
             1 => {

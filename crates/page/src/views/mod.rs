@@ -316,7 +316,7 @@ fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Kind {
         Action::Page(page) if page.search().is_none() && has_index(&page.table()) => Kind::Index,
         Action::Page(_) | Action::Transact(_) => Kind::Request,
         _ if session.world().global_table(request.key.table()).is_some() => Kind::Regions,
-        _ if scene.stale_reads.contains(&story.request) => Kind::Item,
+        _ if story.is_stale() && story.page().is_none() => Kind::Item,
         _ if has_siblings => Kind::Versions,
         Action::Write(..) if scene.has(Capability::Log) => Kind::Log,
         Action::Write(_, Some(_)) => Kind::Consensus,

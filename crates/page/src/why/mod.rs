@@ -69,17 +69,9 @@ enum Row {
     Done(Outcome),
 }
 
-/// The explanation from which the reader has opened a replay.
-struct Source {
-    branch: BranchId,
-    request: RequestId,
-    change: String,
-}
-
 #[derive(Default)]
 pub struct Why {
     shown: Option<Result<Shown, String>>,
-    source: Option<Source>,
     /// The reader's latest request with a response, and whether it is over.
     latest: Option<(BranchId, RequestId, bool)>,
     /// The branch at whose end the cursor was, if the panel has moved it.
@@ -119,8 +111,6 @@ impl Why {
             session.set_playing(false);
             self.has_paused = true;
         }
-        let branch = session.history().branch().id;
-        self.source.take_if(|it| it.branch == branch);
         session.explained.marks = None;
         self.shown = Some(match explain(session.history(), request) {
             Ok(explanation) => Ok(self.show(session, explanation)),
@@ -172,8 +162,9 @@ impl Why {
     /// all have one, or the explained branch is not open.
     pub fn advance(&mut self, session: &PageSession) -> Option<bool> {
         let Shown { explanation, branch, rows, .. } = self.shown.as_mut()?.as_mut().ok()?;
-        let (row, what_if) =
-            rows.iter_mut().zip(&explanation.what_ifs).find(|it| !matches!(it.0, Row::Done(_)))?;
+        let count = shown_rows(explanation, rows);
+        let mut open = rows.iter_mut().zip(&explanation.what_ifs).take(count);
+        let (row, what_if) = open.find(|(row, _)| !matches!(row, Row::Done(_)))?;
         let Row::Running(replay) = row else {
             let history = Some(session.history()).filter(|it| it.branch().id == *branch)?;
             *row = Row::Running(Box::new(what_if.replay(history)?));
@@ -209,20 +200,15 @@ impl Why {
         };
         let Ok(request) = session.branch_off(|history| row.open(history)) else { return };
         let _names = session.ring_names().apply();
-        self.source = Some(Source {
-            branch: *branch,
-            request: explanation.request,
-            change: wording.sentence(&row.title),
-        });
+        session.mark_replay(*branch, explanation.request, wording.sentence(&row.title));
         self.latest = latest(session);
         self.answer(session, request.map_or(Question::Latest, Question::About));
     }
 
     /// Returns from a replay to the run that it came from.
     pub fn go_back(&mut self, session: &mut PageSession) {
-        let Some(Source { branch, request, .. }) = self.source.take() else { return };
-        session.go_to_end(branch);
-        session.set_playing(true);
+        let Some(request) = session.replay().map(|it| it.request) else { return };
+        session.leave_replay();
         (self.latest, self.left_end) = (latest(session), None);
         self.answer(session, Question::About(request));
     }
@@ -237,7 +223,7 @@ impl Why {
             }
             _ => {}
         }
-        (*self, session.explained) = Default::default();
+        (*self, session.explained.question, session.explained.marks) = Default::default();
     }
 
     fn leave_end(&mut self, session: &PageSession) {
@@ -255,7 +241,7 @@ impl Why {
 
     pub fn view(&self, session: &PageSession) -> WhyView {
         let _names = session.ring_names().apply();
-        let change = self.source.as_ref().map(|it| it.change.clone());
+        let change = session.replay().map(|it| it.change.clone());
         let Shown { explanation, wording, rows, .. } = match &self.shown {
             Some(Ok(shown)) => shown,
             Some(Err(problem)) => {
@@ -272,10 +258,12 @@ impl Why {
             typed: Vec::from_iter(step.causes.iter().filter_map(|it| it.typed())).join("\n"),
             time: counts::span(step.instant.at.since(VirtualTime::ZERO)),
         });
-        let rows = explanation.what_ifs.iter().zip(rows).map(|(what_if, row)| RowView {
-            title: wording.sentence(&what_if.title),
-            outcome: if let Row::Done(it) = row { Some(outcome(it, wording)) } else { None },
-        });
+        let rows = explanation.what_ifs.iter().zip(&rows[..shown_rows(explanation, rows)]).map(
+            |(what_if, row)| RowView {
+                title: wording.sentence(&what_if.title),
+                outcome: if let Row::Done(it) = row { Some(outcome(it, wording)) } else { None },
+            },
+        );
         let is_traffic = explanation.sent.client.workload().is_some();
         WhyView {
             question: wording.sentence(&explanation.question),
@@ -290,6 +278,13 @@ impl Why {
             opens_rows: session.guide.is_none() && session.board().is_none(),
         }
     }
+}
+
+/// Returns the number of rows in the panel. The last resort appears once all others have failed to cure.
+fn shown_rows(explanation: &Explanation, rows: &[Row]) -> usize {
+    let usual = explanation.what_ifs.iter().filter(|it| !it.is_last_resort).count();
+    let is_no_cure = |row: &Row| matches!(row, Row::Done(it) if it.effect != Effect::Cure);
+    if rows[..usual].iter().all(is_no_cure) { rows.len() } else { usual }
 }
 
 fn latest(session: &PageSession) -> Option<(BranchId, RequestId, bool)> {

@@ -1,28 +1,34 @@
 //! The ends of an explanation's chains, and their words.
 
-use super::interventions::Intervention;
-use super::phrase::{Phrase, phrase};
+use std::sync::Arc;
+
+use super::phrase::{Phrase, add_new, phrase};
+use crate::account::Setting;
 use ringscope_engine::base::{Duration, RequestId};
 use ringscope_engine::global::RegionFault;
-use ringscope_engine::sim::{Archiving, Command};
+use ringscope_engine::ring::{Change, OperatorRequest};
+use ringscope_engine::sim::{Archiving, Command, Event, GivenCommand};
 
 /// Where a chain of steps ends.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Cause {
-    Command(Box<Intervention>),
+    /// A command that an event names.
+    Command(Arc<GivenCommand>),
     /// A setting of the cluster, the table or the request, as it is typed: `r=1`.
     Setting(String),
     /// Another request.
     Request(RequestId),
-    /// No fault: a message was only slower than another one.
+    /// No fault: a message or a disk sync was seen to be still under way.
     Slower,
-    /// The earlier events are no longer kept.
-    Forgotten,
+    NotFound,
 }
 
-impl From<&Intervention> for Cause {
-    fn from(intervention: &Intervention) -> Self {
-        Self::Command(Box::new(intervention.clone()))
+impl From<Setting> for Cause {
+    fn from(quorum: Setting) -> Self {
+        match quorum {
+            Setting::R(r) => setting("r", r),
+            Setting::W(w) => setting("w", w),
+        }
     }
 }
 
@@ -30,17 +36,35 @@ pub(super) fn setting(name: &str, value: impl std::fmt::Display) -> Cause {
     Cause::Setting(format!("{name}={value}"))
 }
 
-pub(super) fn blamed<'a>(all: impl IntoIterator<Item = &'a Intervention>) -> Vec<Cause> {
-    all.into_iter().map(Cause::from).collect()
+/// Returns each of these commands once.
+pub(super) fn blamed<'a>(all: impl IntoIterator<Item = &'a Arc<GivenCommand>>) -> Vec<Cause> {
+    let mut causes = Vec::new();
+    all.into_iter().for_each(|given| add_new(&mut causes, Cause::Command(Arc::clone(given))));
+    causes
+}
+
+/// Returns the commands that these events name.
+pub(super) fn named_by<'a>(events: impl IntoIterator<Item = &'a Event>) -> Vec<Cause> {
+    blamed(events.into_iter().flat_map(Event::causes))
+}
+
+/// Ends a chain with these causes, or says that there are none.
+pub(super) fn or_not_found(causes: Vec<Cause>) -> Vec<Cause> {
+    if causes.is_empty() { vec![Cause::NotFound] } else { causes }
 }
 
 impl Cause {
+    /// Whether it is a command of this kind.
+    pub(super) fn is(&self, is_it: impl Fn(&Command) -> bool) -> bool {
+        matches!(self, Self::Command(given) if is_it(&given.command))
+    }
+
     /// The command or the setting as a user types it.
     pub fn typed(&self) -> Option<String> {
         match self {
             Self::Command(it) => Some(it.command.to_string()),
             Self::Setting(setting) => Some(setting.clone()),
-            Self::Request(_) | Self::Slower | Self::Forgotten => None,
+            Self::Request(_) | Self::Slower | Self::NotFound => None,
         }
     }
 
@@ -49,8 +73,8 @@ impl Cause {
         match self {
             Self::Command(it) => Some(of_command(&it.command)),
             Self::Slower => Some(phrase!("No fault was involved: it was only slower.")),
-            Self::Forgotten => {
-                Some(phrase!("Earlier events are no longer kept, so the explanation ends here."))
+            Self::NotFound => {
+                Some(phrase!("Ringscope found no cause in the events that it keeps."))
             }
             Self::Setting(_) | Self::Request(_) => None,
         }
@@ -114,6 +138,12 @@ fn of_command(command: &Command) -> Phrase {
         },
         Command::SetRate(_, rate) => {
             phrase!("You had set the traffic to {rate} requests/s.", rate = *rate)
+        }
+        Command::ChangeTopology(OperatorRequest::Change(Change::Remove { node })) => {
+            phrase!("You had removed {nodes}.", nodes = *node)
+        }
+        Command::ChangeTopology(OperatorRequest::Change(Change::Replace { node, .. })) => {
+            phrase!("You had replaced {nodes}.", nodes = *node)
         }
         Command::ChangeTopology(_) => phrase!("You had changed the ring."),
         Command::DropTable(_) => phrase!("You had deleted the table."),

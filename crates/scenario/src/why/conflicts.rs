@@ -1,105 +1,124 @@
 //! Results that other writes have decided: a lost write, a failed one that appears, siblings, a refused
 //! condition, and an item that is gone.
 
-use super::cause::{Cause, blamed, setting};
+use super::cause::{Cause, named_by, or_not_found, setting};
 use super::course::{Course, found};
 use super::inquiry::{Change, Inquiry};
-use super::interventions::{Instant, Intervention};
-use super::past::Write;
+use super::past::{Past, Write, writer_of};
 use super::phrase::phrase;
-use ringscope_engine::base::Duration;
+use crate::account::Instant;
+use ringscope_engine::base::{Duration, RequestId};
 use ringscope_engine::causality::Stamp;
+use ringscope_engine::expiry::is_expired;
 use ringscope_engine::protocol::{self, Address, Answer, Note, Timestamps};
-use ringscope_engine::sim::{Archiving, Command, Origin};
+use ringscope_engine::sim::{Archiving, Command, Event, EventKind, KnownWrite, Origin};
+use ringscope_engine::storage::ItemKey;
 
 /// The number of siblings that get a step.
 const MOST_SIBLINGS: usize = 4;
 
-impl Inquiry<'_, '_> {
-    /// `higher` is the stamp of the earlier version.
-    pub fn lost(&mut self, course: &Course, write: &Write, higher: Stamp, winner: Option<&Write>) {
-        let (past, value) = (self.past, write.content());
-        let Some((lower, (_, acknowledged))) = write.acknowledged(course.ended).zip(write.answer)
-        else {
-            return;
+impl Past<'_> {
+    /// Returns the commands that have made a clock wrong, in this direction, when it gave a write its stamp.
+    fn wrong_clocks(&self, write: Option<&Course>, stamp: Stamp, sign: i64) -> Vec<Cause> {
+        let events = write.iter().flat_map(|it| &it.events).copied();
+        let mut causes = named_by(events.filter(
+            |it| matches!(it.kind, EventKind::Noted { node, .. } if node == stamp.dot.node),
+        ));
+        causes.retain(|cause| {
+            cause.is(|it| match *it {
+                Command::SetClock { skew, drift_ppm, .. } => {
+                    skew.is_some_and(|it| it.0.signum() == sign)
+                        || drift_ppm.is_some_and(|it| i64::from(it.signum()) == sign)
+                }
+                _ => false,
+            })
+        });
+        causes
+    }
+
+    /// Returns the command of the clock that has shown the time of a stamp before it was due. A hybrid
+    /// clock takes such a time over from other nodes, and so does a round of consensus.
+    fn early_clock(&self, stamp: Stamp, by: Instant) -> Vec<Cause> {
+        let is_setting = |it: &EventKind| matches!(it, EventKind::ClockSet { .. });
+        let has_shown_it = |event: &&Event| {
+            let EventKind::ClockSet { node, clock } = event.kind else { return false };
+            let is_next =
+                |it: &EventKind| matches!(*it, EventKind::ClockSet { node: it, .. } if it == node);
+            let end =
+                self.matching([Instant::of(event), by], is_next).nth(1).map_or(by.at, |it| it.at);
+            let [first, last] =
+                [event.at, end].map(|at| at.0.saturating_add_signed(clock.ahead(at).0));
+            stamp.time.clock_us() > by.at.0 && (first..=last).contains(&stamp.time.clock_us())
         };
-        if !course.is_write() {
+        named_by(self.matching([self.start(), by], is_setting).rfind(has_shown_it))
+    }
+}
+
+impl Inquiry<'_, '_> {
+    /// Explains a write that has a lower stamp than an earlier one, or a read that has returned that one.
+    pub fn outranked(&mut self, course: &Course, lost: &KnownWrite, winner: &KnownWrite) {
+        let past = self.past;
+        if lost.request != Some(course.request) {
             self.responses(course);
-            self.follow(write.request);
         }
-        let time = |stamp: Stamp| Duration(stamp.time.clock_us());
-        let timestamps = past.config_at(write.began).modes.timestamps;
-        let (node, client) = (lower.dot.node, write.sent.client);
-        let sentence = match timestamps {
-            Timestamps::Quorum => phrase!(
+        let mut follow = |request: Option<RequestId>| self.follow(request?);
+        let (later, earlier) = (follow(lost.request), follow(winner.request));
+        let (lower, higher) = (lost.version.stamp, winner.version.stamp);
+        let (instant, place) =
+            later.as_ref().map_or((course.ended, course.client()), |it| (it.ended, it.client()));
+        let timestamps = past.config_at(later.as_ref().unwrap_or(course).began).modes.timestamps;
+        let is_counted = timestamps == Timestamps::Quorum;
+        let (time, number) =
+            (|it: Stamp| Duration(it.time.clock_us()), |it: Stamp| it.time.clock_us().to_string());
+        let (node, value) = (lower.dot.node, vec![lost.version.item.clone()]);
+        let sentence = match is_counted {
+            true => phrase!(
                 "{node} gave the later write ({value}) the version number {number}.",
                 node,
                 value,
-                number = lower.time.clock_us().to_string()
+                number = number(lower)
             ),
-            _ => phrase!(
+            false => phrase!(
                 "{node} gave the later write ({value}) the timestamp {time}.",
                 node,
                 value,
                 time = time(lower)
             ),
         };
-        let clocks = |stamp: Stamp, span: [Instant; 2], sign: i64| {
-            let is_wrong = |it: &Intervention| match it.command {
-                Command::SetClock { node, skew, drift_ppm } => {
-                    node == stamp.dot.node
-                        && (skew.is_some_and(|it| it.0.signum() == sign)
-                            || drift_ppm.is_some_and(|it| i64::from(it.signum()) == sign))
-                }
-                _ => false,
-            };
-            past.during(span, is_wrong)
-        };
-        let behind = clocks(lower, [write.began, acknowledged], -1);
-        let earlier = winner
-            .map_or([past.start(); 2], |it| [it.began, it.answer.map_or(it.began, |it| it.1)]);
-        let mut ahead = clocks(higher, earlier, 1);
-        if behind.is_empty() && ahead.is_empty() && timestamps != Timestamps::Quorum {
-            // A hybrid clock takes over the time of another node, and a drift leaves its gain behind.
-            let is_set = |it: &&Intervention| {
-                timestamps == Timestamps::Hlc && matches!(it.command, Command::SetClock { .. })
-                    || [lower, higher].iter().any(|stamp| it.sets_clock_of(stamp.dot.node))
-            };
-            ahead.extend(past.interventions.before(acknowledged).find(is_set));
+        let before = earlier.as_ref().map_or(past.start(), |it| it.ended);
+        let [behind, mut ahead] =
+            [(&later, lower, -1), (&earlier, higher, 1)].map(|(write, stamp, sign)| {
+                past.wrong_clocks(write.as_ref().filter(|_| !is_counted), stamp, sign)
+            });
+        if ahead.is_empty() && !is_counted {
+            ahead = past.early_clock(higher, before);
         }
-        let is_by_clock = !(behind.is_empty() && ahead.is_empty());
-        let acknowledgement =
-            phrase!("A replica acknowledges a write even if it keeps its own version.");
-        self.step(acknowledged, Address::Client(client), sentence).because(blamed(behind)).remark =
-            Some(acknowledgement);
-        if let Some(step) =
-            self.steps.last_mut().filter(|_| is_by_clock && lower.time.clock_us() == 0)
-        {
+        let is_behind = !behind.is_empty();
+        let step = self.step(instant, place, sentence).because(behind);
+        step.remark =
+            Some(phrase!("A replica acknowledges a write even if it keeps its own version."));
+        if is_behind && lower.time.clock_us() == 0 {
             step.and(phrase!("A clock shows no time before 0."));
         }
-        let value = winner.map_or_else(|| found(course.answer), Write::content);
-        let node = higher.dot.node;
-        let sentence = match timestamps {
-            Timestamps::Quorum => phrase!(
-                "The earlier write ({value}) has the number {number}, which the later one did not see.",
+        let (node, value) = (higher.dot.node, vec![winner.version.item.clone()]);
+        let sentence = match is_counted {
+            true => phrase!(
+                "The earlier write ({value}) has the number {number}, which the later one did not surpass.",
                 value,
-                number = higher.time.clock_us().to_string()
+                number = number(higher)
             ),
-            _ => phrase!(
+            false => phrase!(
                 "{node} had given the earlier write ({value}) a higher timestamp: {time}.",
                 node,
                 value,
                 time = time(higher)
             ),
         };
-        let step = self.step(earlier[1], node, sentence).because(blamed(ahead));
-        if !is_by_clock {
-            step.because([setting("timestamps", timestamps)])
-                .because(winner.is_none().then_some(Cause::Forgotten));
-        }
-        if let Some(winner) = winner {
-            self.follow(winner.request);
-        }
+        self.step(before, node, sentence).because(match is_counted {
+            true => vec![setting("timestamps", timestamps)],
+            false if is_behind => ahead,
+            false => or_not_found(ahead),
+        });
         self.ideas.extend(
             ["hlc", "quorum"]
                 .into_iter()
@@ -117,11 +136,11 @@ impl Inquiry<'_, '_> {
         self.responses(read);
         let Some(written) = self.follow(write.request) else { return };
         let Answer::Failed(failure) = *written.answer else { return };
-        self.step(
-            written.ended,
-            written.client(),
-            phrase!("The write of that version had failed: {failure}.", failure),
-        );
+        let sentence = match write.is_delete() {
+            true => phrase!("The delete had failed: {failure}.", failure),
+            false => phrase!("The write of that version had failed: {failure}.", failure),
+        };
+        self.step(written.ended, written.client(), sentence);
         let first = self.steps[0].clone();
         self.rule(
             "03-replication",
@@ -174,22 +193,23 @@ impl Inquiry<'_, '_> {
                 matches!(it.answer, Answer::Siblings { context, .. } if other.acknowledged(it.began).is_some_and(|stamp| !context.contains(stamp.dot)))
             });
             if let Some((stale, earlier)) =
-                stale.zip(self.past.course(other.request)).filter(|_| at + 1 == writes.len())
+                stale.zip(self.follow(other.request)).filter(|_| at + 1 == writes.len())
             {
                 let sentence = phrase!(
                     "{client} had read from {nodes}, and missed that earlier write.",
                     client,
-                    nodes = stale.counted()
+                    nodes = stale.reading().voters()
                 );
                 self.step(stale.ended, stale.client(), sentence);
                 stale
-                    .counted()
+                    .reading()
+                    .voters()
                     .into_iter()
                     .for_each(|node| self.lacks(node, &stale, other, &earlier));
             }
         }
         if writes.len() < found(read.answer).len() {
-            self.steps[0].because([Cause::Forgotten]);
+            self.steps[0].because([Cause::NotFound]);
         }
         self.ideas.clear();
         self.rule(
@@ -200,34 +220,47 @@ impl Inquiry<'_, '_> {
         );
     }
 
-    pub fn refused(&mut self, course: &Course, writer: Option<&Write>) {
+    /// Adds the first step about a condition or an update: the version that it has found.
+    pub fn based_on(&mut self, course: &Course) {
+        let value = found(course.answer);
         let sentence = match course.answer {
             Answer::Rejected { rejection, .. } => phrase!(
                 "The update does not fit the stored item: {reason}",
                 reason = rejection.message().to_string()
             ),
-            answer if found(answer).is_empty() => {
-                phrase!("The condition was false, because there was no such item.")
+            Answer::ConditionFailed { item: None, .. } => {
+                phrase!("The condition was false, because no such item was found.")
             }
-            answer => phrase!(
-                "The condition was false for the stored version ({value}).",
-                value = found(answer)
-            ),
+            Answer::ConditionFailed { .. } => {
+                phrase!("The condition was false for the stored version ({value}).", value)
+            }
+            _ => phrase!("The write was based on the version that it found ({value}).", value),
         };
-        self.step(course.ended, course.client(), sentence)
-            .because([Cause::Request(course.request)]);
-        self.origin_of(writer);
-        self.rule(
-            "16-consensus",
-            phrase!(
-                "A condition is checked against the latest version, in one step with the write."
-            ),
-        );
+        self.step(course.ended, course.client(), sentence);
+    }
+
+    /// Explains a condition that was false, or an update that was impossible, for the newest version.
+    pub fn refused(&mut self, course: &Course) {
+        let (Answer::ConditionFailed { stamp, .. } | Answer::Rejected { stamp, .. }) =
+            course.answer
+        else {
+            return;
+        };
+        self.based_on(course);
+        self.steps
+            .last_mut()
+            .into_iter()
+            .for_each(|it| drop(it.because([Cause::Request(course.request)])));
+        let writes = self.past.writes(course.ended, |it| *it == course.sent.key);
+        self.origin_of(writer_of(&writes, *stamp));
+        self.rule("16-consensus", phrase!("A condition is checked in one step with its write."));
     }
 
     /// Names the write that a version comes from.
     pub fn origin_of(&mut self, write: Option<&Write>) {
-        let Some(write) = write else { return };
+        let Some(write) = write.filter(|it| !it.sent.client.is_service() || it.is_delete()) else {
+            return;
+        };
         let (client, value) = (write.sent.client, write.content());
         let sentence = match write.is_delete() {
             true => phrase!("{client} had deleted the item.", client),
@@ -235,14 +268,13 @@ impl Inquiry<'_, '_> {
             false => phrase!("{client} had written that version ({value}).", client, value),
         };
         self.follow(write.request);
-        let instant = write.answer.map_or(write.began, |it| it.1);
-        self.step(instant, Address::Client(client), sentence)
+        self.step(write.instant(), Address::Client(client), sentence)
             .because([Cause::Request(write.request)]);
     }
 
     /// Explains a read that has found no item. `last` is the item's last write.
-    pub fn nothing(&mut self, read: &Course, last: Option<&Write>) {
-        let (past, key, by) = (self.past, &read.sent.key, read.ended);
+    pub fn nothing(&mut self, read: &Course, key: &ItemKey, last: Option<&Write>) {
+        let (past, by) = (self.past, read.ended);
         self.responses(read);
         if last.is_some_and(Write::is_delete) {
             self.origin_of(last);
@@ -251,55 +283,63 @@ impl Inquiry<'_, '_> {
                 phrase!("A delete writes a tombstone, which hides all older versions."),
             );
         }
-        let swept = past.expiry(key, [last.map_or(past.start(), |it| it.began), by]);
+        let is_sweep = |note: &Note| matches!(note, Note::Sweeps { key: it, .. } if it == key);
+        let swept = past
+            .notes([last.map_or(past.start(), |it| it.began), by])
+            .rfind(|(.., note)| is_sweep(note));
         let expiry =
             past.world.table(&key.table().in_region(None)).and_then(|it| it.expiry.as_ref());
-        if let Some(expiry) = expiry.filter(|_| swept.is_some() || last.is_some()) {
+        let items = Vec::from_iter(last.into_iter().flat_map(Write::content).flatten());
+        if let Some(expiry) = expiry.filter(|it| {
+            swept.is_some() || items.iter().any(|item| is_expired(it, item, past.world.date()))
+        }) {
             let (instant, place) =
-                swept.map_or((by, read.client()), |(at, node)| (at, node.into()));
+                swept.map_or((by, read.client()), |(at, node, _)| (at, node.into()));
             let name = expiry.attribute.to_string();
             let cause = Cause::Setting(format!("expire {} {name}", key.table().home()));
-            self.step(
-                instant,
-                place,
-                phrase!(
-                    "The time in its attribute “{name}” had passed, so the item had expired.",
-                    name
-                ),
-            )
-            .because([cause]);
+            let sentence = phrase!(
+                "The time in its attribute “{name}” had passed, so the item had expired.",
+                name
+            );
+            self.step(instant, place, sentence).because([cause]);
             self.origin_of(last);
             return self.rule(
                 "ttl",
                 phrase!("With a TTL, the table deletes each item whose time has passed."),
             );
         }
-        let readers = read.counted();
-        let was_there =
-            past.origin.stored().any(|(_, it, held)| it == key && held.live().next().is_some());
-        let removal = past.latest(by, |it| match it {
-            Command::DropTable(table)
-            | Command::Archive(Archiving::Restore { name: table, .. }) => table == key.table(),
-            Command::Wipe(node) => was_there && readers.contains(node),
+        let (readers, was_there) =
+            (read.reading().voters(), past.origin.stored().any(|(_, it, _)| it == key));
+        let removes = |kind: &EventKind| match kind {
+            EventKind::Commanded(command) => {
+                matches!(&**command, Command::DropTable(table) | Command::Archive(Archiving::Restore { name: table, .. }) if table == key.table())
+            }
+            EventKind::Wiped { node, .. } => was_there && readers.contains(node),
             _ => false,
-        });
-        let collected = past
-            .notes([past.start(), by])
-            .any(|it| matches!(it.2, Note::Collected { key: of, .. } if of == key));
-        let (sentence, cause) = match removal {
-            Some(it) => (phrase!("No write of this item had succeeded since."), it.into()),
-            None if !past.is_whole || collected => {
-                (phrase!("No write of this item is known."), Cause::Forgotten)
+        };
+        let removal = past.matching([past.start(), by], removes).next_back();
+        let in_any_region = past.writes(by, |it| it.in_region(None) == key.in_region(None));
+        let is_unwritten = in_any_region.iter().all(|it| it.acknowledged(read.began).is_none());
+        let (sentence, causes) = match removal {
+            _ if !is_unwritten || !past.is_whole || was_there && removal.is_none() => {
+                self.steps[0].because([Cause::NotFound]);
+                return;
+            }
+            Some(event) => {
+                (phrase!("No write of this item had succeeded since."), named_by([event]))
             }
             None if past.origin.origin() != Origin::Fresh => (
                 phrase!(
                     "The cluster was restored from a snapshot without this item, and no write of \
                      it had succeeded since."
                 ),
-                Cause::Request(read.request),
+                vec![Cause::Request(read.request)],
             ),
-            None => (phrase!("No write of this item had succeeded."), Cause::Request(read.request)),
+            None => (
+                phrase!("No write of this item had succeeded."),
+                vec![Cause::Request(read.request)],
+            ),
         };
-        self.step(removal.map_or(by, |it| it.began), read.client(), sentence).because([cause]);
+        self.step(removal.map_or(by, Instant::of), read.client(), sentence).because(causes);
     }
 }

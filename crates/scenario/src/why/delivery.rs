@@ -1,18 +1,25 @@
 //! What kept a message, or a node's work on it, from being done in time.
 
-use super::cause::{Cause, blamed, setting};
-use super::course::{Course, Hop};
-use super::interventions::{Instant, Intervention};
+use super::cause::{Cause, blamed, named_by, or_not_found, setting};
+use super::course::Course;
 use super::past::Past;
-use super::phrase::{Phrase, phrase};
-use ringscope_engine::base::{NodeId, VirtualTime};
-use ringscope_engine::global::RegionFault;
-use ringscope_engine::protocol::{Address, MESSAGE_LIFETIME};
-use ringscope_engine::sim::{Command, EventKind, Loss, Unserved};
+use super::phrase::{Phrase, add_new, phrase};
+use crate::account::{Arrow, Fate, Instant};
+use ringscope_engine::base::{Duration, Mutation, NodeId, VirtualTime, mutated};
+use ringscope_engine::protocol::{Address, MESSAGE_LIFETIME, MessageKind, Note};
+use ringscope_engine::sim::{Command, Event, EventKind, Loss, Unserved};
 
-/// The state of a message that its receiver has not taken in.
+/// A message that its receiver has not taken in.
+pub(super) struct Mishap {
+    pub state: State,
+    /// When it was refused or lost, or else when it was sent.
+    pub at: Instant,
+    /// Empty only for a message that is under way without any delay.
+    pub causes: Vec<Cause>,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Mishap {
+pub(super) enum State {
     Lost,
     /// Its receiver was down.
     Refused,
@@ -29,20 +36,46 @@ pub(super) enum Holdup {
     /// The node crashed, or was paused.
     Stopped,
     Disk,
+    /// A read has met a proposal.
+    Undecided,
+    Unknown,
 }
 
 impl Mishap {
-    pub fn phrase(self, nodes: Address) -> Phrase {
-        match self {
-            Self::Lost => phrase!("The message to {nodes} was lost.", nodes)
+    /// Returns why a message was not delivered by some instant; `None` if it was.
+    pub fn of(arrow: &Arrow, by: Instant) -> Option<Self> {
+        let ended = arrow.ended.filter(|it| *it <= by);
+        let state = match arrow.fate {
+            _ if ended.is_none() && arrow.arrives_at < by.at && !arrow.stopped_by.is_empty() => {
+                State::Held
+            }
+            _ if ended.is_none() => State::UnderWay,
+            Fate::Refused { .. } | Fate::Lost { why: Loss::NoWord } => State::Refused,
+            Fate::Lost { why: Loss::Expired } => State::Held,
+            Fate::Lost { .. } => State::Lost,
+            Fate::Delivered | Fate::UnderWay | Fate::Waiting => return None,
+        };
+        let given = if state == State::UnderWay { &arrow.delayed_by } else { &arrow.stopped_by };
+        let causes = blamed(given.iter().filter(|it| it.event.is_none_or(|it| it <= by.event)));
+        let causes = if state == State::UnderWay { causes } else { or_not_found(causes) };
+        Some(Self { state, at: ended.unwrap_or(arrow.sent), causes })
+    }
+
+    pub fn is_stop(&self) -> bool {
+        self.state != State::UnderWay
+    }
+
+    pub fn phrase(&self, nodes: Address) -> Phrase {
+        match self.state {
+            State::Lost => phrase!("The message to {nodes} was lost.", nodes)
                 .or(phrase!("The messages to {nodes} were lost.")),
-            Self::Refused => {
+            State::Refused => {
                 phrase!("The message to {nodes} was refused: the node was down.", nodes)
                     .or(phrase!("The messages to {nodes} were refused: the nodes were down."))
             }
-            Self::Held => phrase!("The message to {nodes} was left waiting.", nodes)
+            State::Held => phrase!("The message to {nodes} was left waiting.", nodes)
                 .or(phrase!("The messages to {nodes} were left waiting.")),
-            Self::UnderWay => phrase!("The message to {nodes} was still on its way.", nodes)
+            State::UnderWay => phrase!("The message to {nodes} was still on its way.", nodes)
                 .or(phrase!("The messages to {nodes} were still on their way.")),
         }
     }
@@ -61,57 +94,66 @@ impl Holdup {
             Self::Disk => {
                 phrase!("The write had reached {nodes}, but was not on the disk yet.", nodes)
             }
+            Self::Undecided => {
+                phrase!("The read waited on {nodes} until an earlier write was decided.", nodes)
+            }
+            Self::Unknown => {
+                phrase!("The request reached {nodes}, but was not done in time.", nodes)
+            }
         }
     }
 }
 
 impl Past<'_> {
-    /// Returns why a message was not delivered by some instant; `None` if it was. The trace has one
-    /// reason for a loss, but each fault in its way is a cause.
-    pub fn mishap(&self, hop: &Hop, by: Instant) -> Option<(Mishap, Vec<Cause>)> {
-        if hop.is_delivered(by) {
-            return None;
+    /// Ends the chain of something that was seen to be still under way: with the faults that have delayed
+    /// it, or else with the statement that it was only slower.
+    pub fn under_way(&self, delays: Vec<Cause>, by: Instant) -> Vec<Cause> {
+        if delays.is_empty() && mutated(Mutation::DefaultCause) {
+            let is_command = |it: &EventKind| matches!(it, EventKind::Commanded(_));
+            return named_by(self.matching([self.start(), by], is_command).next_back());
         }
-        let (arrival, end) = (hop.arrival(), hop.end.map(Instant::of));
-        let is_late = arrival > by;
-        let mishap = match hop.end.filter(|it| Instant::of(it) <= by).map(|it| &it.kind) {
-            Some(EventKind::Refused { .. } | EventKind::Lost { why: Loss::NoWord, .. }) => {
-                Mishap::Refused
-            }
-            Some(EventKind::Lost { why: Loss::Expired, .. }) => Mishap::Held,
-            Some(_) => Mishap::Lost,
-            None if hop.due < by.at => Mishap::Held,
-            None => Mishap::UnderWay,
-        };
-        let is_on_it = |it: &Intervention| match it.command {
-            Command::Drop(message) | Command::Delay { message, .. } => message == hop.message,
-            _ => false,
-        };
-        let mut faults = self.during([hop.sent, by], is_on_it);
-        if let (Mishap::Lost, Address::Node(from), Address::Node(to)) = (mishap, hop.from, hop.to) {
-            faults.extend(self.during([hop.sent; 2], |it| it.cuts(from, to)));
-            if faults.is_empty() {
-                faults = self.during([hop.sent; 2], |it| {
-                    matches!(it.command, Command::SetRegionFault(_, RegionFault::Isolated))
-                });
-            }
-        }
-        if let Address::Node(to) = hop.to {
-            let until = end.map_or(arrival, |end| end.min(by).max(arrival));
-            faults.extend(self.during([arrival, until], |it| it.stops(to)));
-        }
-        if is_late || mishap == Mishap::UnderWay {
-            faults.extend(self.delays(hop));
-        }
-        Some((mishap, or_slower(blamed(faults))))
+        if delays.is_empty() { vec![Cause::Slower] } else { delays }
     }
 
-    /// Returns the faults that have added to the latency of a message.
-    pub fn delays(&self, hop: &Hop) -> Vec<&Intervention> {
-        let is_delay = |it: &Intervention| matches!(it.command, Command::Delay { message, .. } if message == hop.message);
-        let mut all = self.during([hop.sent; 2], |it| it.delays(hop.from, hop.to));
-        all.extend(self.during([hop.sent, hop.arrival()], is_delay));
-        all
+    /// Returns the events in a span with which a node has stopped working.
+    pub fn stops(
+        &self,
+        node: NodeId,
+        span: [Instant; 2],
+    ) -> impl DoubleEndedIterator<Item = &Event> {
+        self.matching(span, move |kind| match kind {
+            EventKind::Crashed { node: it, .. } => *it == node,
+            EventKind::Commanded(command) => **command == Command::Pause(node),
+            _ => false,
+        })
+    }
+
+    /// Returns the commands that have lost, refused or held some of the messages of a span.
+    pub fn stopped(
+        &self,
+        span: [Instant; 2],
+        is_it: impl Fn(MessageKind, [Address; 2]) -> bool,
+    ) -> Vec<Cause> {
+        named_by(self.matching(span, |event| match *event {
+            EventKind::Lost { kind, from, to, .. }
+            | EventKind::Refused { kind, from, to, .. }
+            | EventKind::Held { kind, from, to, .. } => is_it(kind, [from, to]),
+            _ => false,
+        }))
+    }
+
+    /// Returns the commands that have delayed some of the messages of a span, or their disk syncs.
+    pub fn delayed(
+        &self,
+        span: [Instant; 2],
+        is_it: impl Fn(MessageKind, [Address; 2]) -> bool,
+    ) -> Vec<Cause> {
+        named_by(self.matching(span, |event| match *event {
+            EventKind::Sent { kind, from, to, .. }
+            | EventKind::Delayed { kind, from, to, .. }
+            | EventKind::Delivered { kind, from, to, .. } => is_it(kind, [from, to]),
+            _ => false,
+        }))
     }
 
     /// Returns why a node had not finished its work on a request in a span.
@@ -121,92 +163,143 @@ impl Past<'_> {
         node: NodeId,
         span: [Instant; 2],
     ) -> (Holdup, Vec<Cause>) {
-        let events =
-            course.events.iter().filter(|it| (span[0]..=span[1]).contains(&Instant::of(it)));
-        let in_queue = events.rev().find_map(|event| match event.kind {
-            EventKind::Unserved { node: it, why: Unserved::QueueFull, .. } if it == node => {
-                Some(Some(Holdup::QueueFull))
-            }
-            EventKind::Unserved { node: it, why: Unserved::Crashed, .. }
-            | EventKind::Served { node: it, .. }
-                if it == node =>
-            {
-                Some(None)
-            }
-            EventKind::Unserved { node: it, .. } | EventKind::Queued { node: it, .. }
-                if it == node =>
-            {
-                Some(Some(Holdup::Queued))
-            }
-            _ => None,
+        let events = || work(course, node, span);
+        let last_in_queue = events().rfind(|it| {
+            matches!(
+                it.kind,
+                EventKind::Queued { .. } | EventKind::Served { .. } | EventKind::Unserved { .. }
+            )
         });
-        let stops = self.during(span, |it| it.stops(node));
-        let slows = self.during(span, |it| it.slows(node));
-        match in_queue.flatten() {
-            Some(Holdup::QueueFull) => (Holdup::QueueFull, self.load(node, span[0])),
-            _ if !stops.is_empty() => (Holdup::Stopped, blamed(stops.into_iter().chain(slows))),
-            Some(holdup) => (holdup, self.load(node, span[0])),
-            None => (Holdup::Disk, or_slower(blamed(slows))),
+        let (stops, disk) = (named_by(self.stops(node, span)), slow_disk(course, node, span));
+        let has_proposal = events().any(|it| {
+            matches!(it.kind, EventKind::Noted { note: Note::AwaitsDecision { .. }, .. })
+        });
+        let began = events().next_back().map_or(span[0].at, |it| it.at);
+        match last_in_queue.map(|it| &it.kind) {
+            Some(EventKind::Unserved { why: Unserved::QueueFull, .. }) => {
+                (Holdup::QueueFull, self.load(node, span[0]))
+            }
+            _ if !stops.is_empty() => (Holdup::Stopped, [stops, disk].concat()),
+            Some(EventKind::Queued { .. } | EventKind::Unserved { .. }) => {
+                (Holdup::Queued, self.load(node, span[0]))
+            }
+            _ if has_proposal => {
+                let is_round = |kind, [from, to]: [Address; 2]| {
+                    matches!(kind, MessageKind::Round | MessageKind::RoundVote)
+                        && (from == node.into() || to == node.into())
+                };
+                let causes = [self.stopped(span, is_round), self.delayed(span, is_round)].concat();
+                (Holdup::Undecided, or_not_found(causes))
+            }
+            _ if !disk.is_empty() => (Holdup::Disk, disk),
+            _ if course.is_write() && span[1].at.since(began) <= self.two_syncs() => {
+                (Holdup::Disk, self.under_way(Vec::new(), span[1]))
+            }
+            _ => (Holdup::Unknown, vec![Cause::NotFound]),
         }
     }
 
-    /// Returns the causes of a node's queue: its capacity, the traffic, and a pause that let it grow.
+    /// The longest time in which a record becomes durable: it can wait for the sync before its own.
+    pub fn two_syncs(&self) -> Duration {
+        let sync = self.world.network().sync_time(self.world.config().coordinator);
+        sync + sync
+    }
+
+    /// Returns the causes of a node's queue: its capacity, and the traffic.
     pub fn load(&self, node: NodeId, at: Instant) -> Vec<Cause> {
-        let capacity = self.latest(at, |it| match it {
-            Command::SetNodeCapacity(it, _) => *it == node,
-            Command::SetCapacity(changes) => changes.operations.is_some(),
-            _ => false,
-        });
-        let capacity = match capacity.map(|it| &it.command) {
-            Some(own @ Command::SetNodeCapacity(..)) => Cause::Setting(own.to_string()),
-            _ => setting("capacity", self.config_at(at).capacity.operations),
+        let usual = self.config_at(at).capacity.operations;
+        let capacity = match self.world.queue(node).map(|it| it.capacity) {
+            Some(own) if usual.get() != Some(own) => {
+                Cause::Setting(format!("capacity {node} {own}"))
+            }
+            _ => setting("capacity", usual),
         };
-        let pauses = self.during(lately(at), |it| it.command == Command::Pause(node));
-        [capacity].into_iter().chain(self.traffic(lately(at))).chain(blamed(pauses)).collect()
+        [capacity].into_iter().chain(self.traffic(lately(at))).collect()
     }
 
     /// Returns the commands that have set the rates of the workloads of a span, and their retries if
     /// clients have made any.
     pub fn traffic(&self, span: [Instant; 2]) -> Vec<Cause> {
-        let has_retries = self.retries(span) > 0;
-        let mut causes = Vec::new();
-        for start in self.during(span, |it| it.workload.is_some()) {
-            let end = start.ended.map_or(span[1], |it| it.min(span[1]));
-            let is_its = |it: &Command| matches!(it, Command::SetRate(which, _) if which.is_none() || *which == start.workload);
-            let rate =
-                self.latest(end, is_its).filter(|it| it.began > start.began).unwrap_or(start);
-            // A workload that another one has replaced is no longer the reader's choice.
-            let is_replaced = start.ended.is_some_and(|it| it < span[1])
-                && start.command.workload().is_some_and(|it| it.span.is_none());
-            causes.extend((!is_replaced).then(|| rate.into()));
-            if let (Command::StartRetrying(_, retries), true) = (&start.command, has_retries) {
-                causes.push(setting("retries", retries.times));
+        let (mut workloads, mut causes) = (Vec::new(), Vec::new());
+        // Only the last rate of each workload is still the reader's choice.
+        for event in self.events(span).iter().rev() {
+            if let EventKind::Asked { client_request, .. } = &event.kind
+                && let Some(workload) =
+                    client_request.client.workload().filter(|it| !workloads.contains(it))
+            {
+                workloads.push(workload);
+                named_by([*event]).into_iter().for_each(|it| add_new(&mut causes, it));
             }
         }
+        causes.reverse();
+        let running = self.world.workloads().into_iter().filter(|_| self.retries(span) > 0);
+        causes.extend(running.filter_map(|it| match self.world.workload_command(it) {
+            Command::StartRetrying(_, retries) => Some(setting("retries", retries.times)),
+            _ => None,
+        }));
         causes
     }
 
     /// Returns the number of requests in a span that clients have sent again.
     pub fn retries(&self, span: [Instant; 2]) -> usize {
-        self.events(span).iter().filter(|it| matches!(it.kind, EventKind::Retried { .. })).count()
+        self.matching(span, |it| matches!(it, EventKind::Retried { .. })).count()
     }
 
-    /// Returns the faults that stood between two nodes in a span, in either direction.
-    pub fn between(&self, [one, other]: [NodeId; 2], span: [Instant; 2]) -> Vec<&Intervention> {
-        self.during(span, |it| separates(it, &[one, other]))
+    /// Returns when a node last began to suspect another one, and the faults that have silenced that one.
+    pub fn suspicion(
+        &self,
+        node: NodeId,
+        peer: NodeId,
+        by: Instant,
+    ) -> Option<(Instant, Vec<Cause>)> {
+        let is_about_it = |note: &Note| matches!(*note, Note::Suspects { peer: it, .. } | Note::Trusts { peer: it } if it == peer);
+        let (at, _, note) = self
+            .notes([self.start(), by])
+            .rfind(|(_, it, note)| *it == node && is_about_it(note))?;
+        let Note::Suspects { .. } = note else { return None };
+        let is_heard = |it: &EventKind| matches!(*it, EventKind::Delivered { from, to, .. } if [from, to] == [peer, node].map(Address::Node));
+        let heard = self.matching([self.start(), at], is_heard).next_back().map(Instant::of);
+        let span = [heard.unwrap_or(self.start()).max(lately(lately(at)[0])[0]), at];
+        let [node, peer] = [node, peer].map(Address::Node);
+        let mut causes = self.stopped(span, |_, ends| ends.contains(&peer) && ends.contains(&node));
+        // Gossip also passes a heartbeat on through other nodes.
+        if causes.is_empty() {
+            causes = self.stopped(span, |_, ends| ends.contains(&peer));
+        }
+        Some((at, or_not_found(causes)))
     }
 }
 
-/// Whether a fault stops one of these nodes, or messages among them.
-pub(super) fn separates(fault: &Intervention, nodes: &[NodeId]) -> bool {
-    nodes.iter().any(|one| fault.stops(*one) || nodes.iter().any(|other| fault.cuts(*one, *other)))
+/// Returns the events of a request's work on one node in a span.
+fn work<'a>(
+    course: &Course<'a>,
+    node: NodeId,
+    [from, to]: [Instant; 2],
+) -> impl DoubleEndedIterator<Item = &'a Event> {
+    let is_there = move |event: &&Event| match event.kind {
+        EventKind::Delivered { to, .. } => to == node.into(),
+        EventKind::Noted { node: it, .. }
+        | EventKind::Queued { node: it, .. }
+        | EventKind::Served { node: it, .. }
+        | EventKind::Unserved { node: it, .. } => it == node,
+        _ => false,
+    };
+    course
+        .events
+        .iter()
+        .copied()
+        .filter(move |it| (from..=to).contains(&Instant::of(it)))
+        .filter(is_there)
+}
+
+/// Returns the commands that have slowed the disk syncs for a request on a node.
+pub(super) fn slow_disk(course: &Course, node: NodeId, span: [Instant; 2]) -> Vec<Cause> {
+    let mut causes = named_by(work(course, node, span));
+    causes.retain(|cause| cause.is(|it| matches!(it, Command::Slow { .. })));
+    causes
 }
 
 /// Returns the span before an instant in which a message that is still around can have been sent.
 pub(super) fn lately(instant: Instant) -> [Instant; 2] {
     [Instant::at(VirtualTime(instant.at.0.saturating_sub(MESSAGE_LIFETIME.0))), instant]
-}
-
-pub(super) fn or_slower(causes: Vec<Cause>) -> Vec<Cause> {
-    if causes.is_empty() { vec![Cause::Slower] } else { causes }
 }

@@ -2,11 +2,11 @@
 
 use super::cause::Cause;
 use super::course::Course;
-use super::interventions::Instant;
-use super::past::Past;
+use super::past::{Past, Write};
 use super::phrase::{Phrase, add_new};
+use crate::account::Instant;
 use ringscope_engine::base::RequestId;
-use ringscope_engine::protocol::{Address, Capability};
+use ringscope_engine::protocol::Address;
 
 /// One numbered step of an explanation.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,12 +44,13 @@ impl Step {
     }
 
     fn is_like(&self, other: &Self) -> bool {
-        let is_slower = |step: &Self| step.causes.contains(&Cause::Slower);
+        let end =
+            |step: &Self| [Cause::Slower, Cause::NotFound].map(|it| step.causes.contains(&it));
         let repeats = self.sentences.ends_with(&other.sentences);
         let mut pairs = self.sentences.iter().zip(&other.sentences);
         (repeats
             || self.sentences.len() == other.sentences.len() && pairs.all(|it| it.0.is_like(it.1)))
-            && is_slower(self) == is_slower(other)
+            && end(self) == end(other)
     }
 }
 
@@ -75,13 +76,22 @@ pub(super) struct Inquiry<'p, 'a> {
     pub rule: Option<Rule>,
     /// The other requests that the steps are about.
     pub requests: Vec<RequestId>,
+    /// The write that the result is about.
+    pub write: Option<Write<'a>>,
     /// The changes of settings that are worth a replay.
     pub ideas: Vec<Change>,
 }
 
 impl<'p, 'a> Inquiry<'p, 'a> {
     pub fn new(past: &'p Past<'a>) -> Self {
-        Self { past, steps: Vec::new(), rule: None, requests: Vec::new(), ideas: Vec::new() }
+        Self {
+            past,
+            steps: Vec::new(),
+            rule: None,
+            requests: Vec::new(),
+            write: None,
+            ideas: Vec::new(),
+        }
     }
 
     pub fn step(
@@ -111,7 +121,7 @@ impl<'p, 'a> Inquiry<'p, 'a> {
     }
 
     pub fn has_leaders(&self) -> bool {
-        self.past.world.has(Capability::Log)
+        self.past.has_leaders()
     }
 
     /// Returns the steps. Those that say the same about several nodes have become one.

@@ -3,13 +3,13 @@
 //! From the response, each message leads back to the last one that had reached its sender. The legs
 //! of that chain add up to the latency.
 
-use super::cause::{Cause, blamed, setting};
-use super::course::{Course, Hop};
-use super::delivery::{lately, or_slower};
+use super::cause::{Cause, blamed, named_by, setting};
+use super::course::Course;
+use super::delivery::{Mishap, lately, slow_disk};
 use super::inquiry::Inquiry;
-use super::interventions::Instant;
 use super::past::stored;
 use super::phrase::{Phrase, phrase};
+use crate::account::{Arrow, Fate, Instant};
 use ringscope_engine::base::{Duration, NodeId, heap_sort};
 use ringscope_engine::partition::News;
 use ringscope_engine::protocol::{Address, Note, Vote};
@@ -32,9 +32,9 @@ pub struct Leg {
 
 #[derive(Clone, Copy)]
 enum Activity<'a> {
-    Message(Hop<'a>),
+    Message(&'a Arrow),
     /// A message went to a node that is down, and its refusal came back.
-    Refusal(Hop<'a>),
+    Refusal(&'a Arrow),
     Stay(Address, Wait),
 }
 
@@ -58,22 +58,22 @@ struct Part<'a> {
 
 /// Returns the legs of the request of these events, in order. None unless it has ended.
 pub fn legs(events: &[&Event]) -> Vec<Leg> {
-    let course = Course::of(events.iter().copied());
+    let course = Course::of(events.iter().copied(), false);
     course.iter().flat_map(parts).map(|it| it.leg()).collect()
 }
 
-fn parts<'a>(course: &Course<'a>) -> Vec<Part<'a>> {
+fn parts<'a>(course: &'a Course) -> Vec<Part<'a>> {
     let (mut place, mut now, mut parts) = (course.client(), course.ended, Vec::new());
     let mut is_voting = false;
     loop {
-        let reached = |hop: &Hop<'a>| match hop.end.filter(|it| Instant::of(it) <= now)?.kind {
-            EventKind::Delivered { .. } if hop.to == place => Some((hop.delivered()?, *hop)),
-            EventKind::Refused { heard_at, .. } if hop.from == place && heard_at <= now.at => {
-                Some((Instant::at(heard_at).max(hop.sent), *hop))
+        let reached = |hop: &'a Arrow| match (hop.fate, hop.ended.filter(|it| *it <= now)?) {
+            (Fate::Delivered, at) if hop.to == place => Some((at, hop)),
+            (Fate::Refused { heard_at }, _) if hop.from == place && heard_at <= now.at => {
+                Some((Instant::at(heard_at).max(hop.sent), hop))
             }
             _ => None,
         };
-        let last = course.hops.iter().filter_map(reached).max_by_key(|it| it.0);
+        let last = course.arrows().filter_map(reached).max_by_key(|it| it.0);
         let span = [last.map_or(course.began, |it| it.0), now];
         parts.push(Part {
             activity: Activity::Stay(place, wait_in(course, place, span, is_voting)),
@@ -129,11 +129,11 @@ impl Part<'_> {
     fn leg(&self) -> Leg {
         let took = self.took();
         let (ends, sentence) = match self.activity {
-            Activity::Message(Hop { from, to, .. }) => (
+            Activity::Message(&Arrow { from, to, .. }) => (
                 [from, to],
                 phrase!("The message from {from} to {to} took {took}.", from, to, took),
             ),
-            Activity::Refusal(Hop { from, to, .. }) => (
+            Activity::Refusal(&Arrow { from, to, .. }) => (
                 [from, to],
                 phrase!("It took {took} to learn that {node} is down.", took, node = to),
             ),
@@ -174,30 +174,38 @@ impl Inquiry<'_, '_> {
     fn causes_of(&self, course: &Course, part: &Part) -> Vec<Cause> {
         let past = self.past;
         let (node, wait) = match part.activity {
-            Activity::Message(hop) => return blamed(past.delays(&hop)),
-            Activity::Refusal(hop) => {
-                return past.mishap(&hop, part.span[1]).map(|it| it.1).unwrap_or_default();
-            }
+            Activity::Message(arrow) => return blamed(&arrow.delayed_by),
+            Activity::Refusal(arrow) => return blamed(&arrow.stopped_by),
             Activity::Stay(Address::Node(node), wait) => (node, wait),
             Activity::Stay(Address::Client(_), _) => return Vec::new(),
         };
-        let mut causes = blamed(past.during(part.span, |it| it.stops(node)));
+        let mut causes = named_by(past.stops(node, part.span));
+        // A node that waits for others names the messages that have not come.
+        let awaited = course.arrows().filter(|it| {
+            it.sent >= part.span[0] && it.sent < part.span[1] && it.from == node.into()
+        });
+        let mishaps =
+            awaited.filter_map(|it| Mishap::of(it, part.span[1])).flat_map(|it| it.causes);
         match wait {
-            Wait::Queue => causes.extend(past.load(node, part.span[1])),
-            Wait::Disk => causes.extend(blamed(past.during(part.span, |it| it.slows(node)))),
-            Wait::Leader | Wait::Other if self.has_leaders() => {
-                causes.extend(past.disturbances(course));
-                let lease = past.config_at(course.began).modes.lease;
-                causes.extend((wait == Wait::Leader).then(|| setting("lease", lease)));
+            Wait::Pause => {
+                let held = course.arrows().filter(|it| it.ended == Some(part.span[1]));
+                causes.extend(blamed(held.flat_map(|it| &it.stopped_by)));
             }
-            _ => {}
+            Wait::Queue => causes.extend(past.load(node, part.span[1])),
+            Wait::Disk => causes.extend(slow_disk(course, node, part.span)),
+            Wait::Leader => {
+                causes.extend(past.disturbances(course, part.span[1]));
+                causes.push(setting("lease", past.config_at(course.began).modes.lease));
+            }
+            Wait::Votes | Wait::Other => causes.extend(mishaps.filter(|it| *it != Cause::NotFound)),
+            Wait::Rival => {}
         }
         causes
     }
 
-    /// Adds the longest legs as steps; without `always`, only if faults, queues or leaders have caused
-    /// most of the latency. Returns whether they have.
-    pub fn slowest_legs(&mut self, course: &Course, always: bool) -> bool {
+    /// Adds the longest legs as steps, if faults, queues or leaders have caused most of the latency.
+    /// Returns whether they have.
+    pub fn slowest_legs(&mut self, course: &Course) -> bool {
         let mut all: Vec<(Part, Vec<Cause>)> =
             parts(course).into_iter().map(|it| (it, self.causes_of(course, &it))).collect();
         let is_usual = |(part, causes): &&(Part, Vec<Cause>)| {
@@ -211,14 +219,14 @@ impl Inquiry<'_, '_> {
         let is_long = |at: usize, part: &Part| {
             at == 0 || 100 * part.took().0 >= LEAST_SHARE * course.took().0
         };
-        let most = if is_slow { MOST_LEGS } else { usize::from(always) };
+        let most = if is_slow { MOST_LEGS } else { 0 };
         for (_, (part, causes)) in
             all.into_iter().enumerate().take(most).filter(|(at, it)| is_long(*at, &it.0))
         {
             let leg = part.leg();
             let place =
                 if matches!(leg.ends[0], Address::Node(_)) { leg.ends[0] } else { leg.ends[1] };
-            self.step(part.span[0], place, leg.sentence).because(or_slower(causes));
+            self.step(part.span[0], place, leg.sentence).because(causes);
         }
         self.note_queues(course);
         is_slow

@@ -1,79 +1,79 @@
-//! A read that lacks an acknowledged write: which replicas answered, and why each lacks it.
+//! A request that lacks an acknowledged write: which replicas answered, and why each lacks it.
 
-use super::cause::{Cause, blamed, setting};
-use super::course::{Course, Hop, found, notes};
-use super::delivery::{Mishap, or_slower};
+use super::cause::{Cause, named_by, or_not_found, setting};
+use super::course::{Course, found};
+use super::delivery::{Holdup, Mishap, State};
 use super::inquiry::{Change, Inquiry};
-use super::interventions::Instant;
-use super::past::Write;
-use super::phrase::phrase;
+use super::past::{Past, Write, stored};
+use super::phrase::{add_new, phrase};
+use crate::account::{Arrow, Instant, Quorum};
 use ringscope_engine::base::NodeId;
-use ringscope_engine::protocol::{Action, Address, Answer, MessageKind, Note};
-use ringscope_engine::sim::Command;
+use ringscope_engine::protocol::{Answer, MessageKind, Note};
+use ringscope_engine::ring::{self, OperatorRequest};
+use ringscope_engine::sim::{Command, Event, EventKind, Gap};
+
+impl<'a> Past<'a> {
+    /// Returns the last event in a span that has erased the disk of a node.
+    pub fn erasure(&self, node: NodeId, span: [Instant; 2]) -> Option<&'a Event> {
+        let erases = |kind: &EventKind| match kind {
+            EventKind::Wiped { node: it, .. } => *it == node,
+            EventKind::Commanded(command) => {
+                matches!(**command, Command::ChangeTopology(OperatorRequest::Change(ring::Change::Replace { node: it, .. })) if it == node)
+            }
+            _ => false,
+        };
+        self.matching(span, erases).next_back()
+    }
+}
 
 impl Inquiry<'_, '_> {
-    /// Returns whether the write is a delete, whose tombstones were dropped.
-    pub fn missed(&mut self, read: &Course, write: &Write) -> bool {
-        self.responses(read);
-        let Some(written) = self.follow(write.request) else { return false };
-        self.acknowledgements(&written, write);
-        if self.resurrected(read, write, &written) {
-            return true;
-        }
-        let owners = self.past.world.owners(&write.sent.key);
-        let is_scan = matches!(&read.sent.action, Action::Page(page) if page.is_scan());
-        for replica in read.counted().into_iter().filter(|it| !is_scan || owners.contains(it)) {
-            self.lacks(replica, read, write, &written);
-        }
-        self.out_of_reach_of(read, &written);
-        match self.has_leaders() {
-            true => self.missed_with_leaders(read),
-            false => self.missed_with_quorums(read, &written),
-        }
-        false
-    }
-
-    /// Adds the first step about a read: who answered, and with what.
+    /// Adds the first step about a request that has found a version: who answered, and with what.
     pub fn responses(&mut self, read: &Course) {
-        let nodes = read.counted();
+        let (reading, value) = (read.reading(), found(read.answer));
+        let (nodes, n) = (reading.voters(), self.past.world.config().n);
         let response = match read.answer {
+            _ if read.is_write() => return self.based_on(read),
+            _ if nodes.is_empty() => phrase!("The table has no items yet."),
             Answer::Page(_) => phrase!("The items came from {nodes}.", nodes),
-            answer @ Answer::Siblings { .. } if nodes.len() > 1 => phrase!(
-                "The responses from {nodes} were merged: {value}.",
-                nodes,
-                value = found(answer)
-            ),
-            answer => phrase!("Response from {nodes}: {value}.", nodes, value = found(answer))
+            Answer::Siblings { .. } if nodes.len() > 1 => {
+                phrase!("The responses from {nodes} were merged: {value}.", nodes, value)
+            }
+            _ => phrase!("Response from {nodes}: {value}.", nodes, value)
                 .or(phrase!("Of the responses from {nodes}, the newest counts: {value}.")),
         };
-        let has_leaders = self.has_leaders();
-        let waited = read.poll.as_ref().and_then(|poll| match poll.replicas.len() {
-            _ if has_leaders && is_consistent(read) => {
+        let waited = match read.account.quorum() {
+            _ if reading.voters().is_empty() => None,
+            _ if self.has_leaders() && read.is_consistent() => {
                 Some(phrase!("The read was strongly consistent, so only a leader could answer."))
             }
-            _ if has_leaders => Some(phrase!(
+            _ if self.has_leaders() => Some(phrase!(
                 "The read was eventually consistent, so any one replica could answer."
             )),
-            _ if poll.is_round => Some(phrase!("The read took a round of consensus.")),
-            _ if matches!(read.answer, Answer::Page(_)) => None,
-            1 => Some(phrase!("The read asked only one replica.")),
-            n => Some(phrase!(
-                "The read waited for {r} of {n} replicas (R = {r}).",
-                r = poll.needed,
+            _ if reading.page().is_some() => None,
+            Quorum::Majority => Some(phrase!("The read took a round of consensus.")),
+            _ if reading.ballots.len() == 1 => Some(phrase!("The read asked only one replica.")),
+            Quorum::Consistent => Some(phrase!(
+                "A strongly consistent read waits for {needed} of {n} replicas.",
+                needed = reading.needed,
                 n
             )),
-        });
-        let response =
-            if read.poll.is_some() { response } else { phrase!("The table has no items yet.") };
+            _ => Some(phrase!(
+                "The read waited for {r} of {n} replicas (R = {r}).",
+                r = reading.needed,
+                n = reading.ballots.len()
+            )),
+        };
         self.step(read.ended, read.client(), response).sentences.splice(..0, waited);
     }
 
-    fn acknowledgements(&mut self, written: &Course, write: &Write) {
-        let Some(poll) = &written.poll else { return };
-        let (value, nodes, w) = (write.content(), poll.counted.clone(), poll.needed);
-        let sentence = match poll.is_round || self.has_leaders() {
-            true => phrase!("The newer write ({value}) was acknowledged by {nodes}.", value, nodes),
-            false => phrase!(
+    pub fn acknowledgements(&mut self, written: &Course, write: &Write) {
+        let (account, value) = (&written.account, write.content());
+        let (nodes, w) = (account.voters(), account.needed);
+        let sentence = match account.quorum() {
+            Quorum::Majority => {
+                phrase!("The newer write ({value}) was acknowledged by {nodes}.", value, nodes)
+            }
+            _ => phrase!(
                 "The newer write ({value}) was acknowledged by {nodes} (W = {w}).",
                 value,
                 nodes,
@@ -81,254 +81,257 @@ impl Inquiry<'_, '_> {
             ),
         };
         let step = self.step(written.ended, written.client(), sentence);
-        for (node, owner) in poll.fallbacks.iter().filter(|it| poll.counted.contains(&it.0)) {
-            step.and(phrase!(
-                "The vote of {node} was only a hint for {owner}.",
-                node = *node,
-                owner = *owner
-            ));
-            step.because([setting("quorum", "sloppy")]);
-        }
-    }
-
-    /// Names the faults that have kept a read from the replicas which had acknowledged a write.
-    fn out_of_reach_of(&mut self, read: &Course, written: &Course) {
-        let Some(poll) = read.poll.as_ref().filter(|_| !self.has_leaders()) else { return };
-        for nodes in
-            written.counted().into_iter().filter(|it| poll.missing().any(|node| node == *it))
+        for (node, owner) in
+            account.voters().into_iter().filter_map(|it| Some((it, account.replaced_by(it)?)))
         {
-            let faults = blamed(self.past.between([poll.coordinator, nodes], read.span()));
-            if !faults.is_empty() {
-                self.step(
-                    poll.began,
-                    nodes,
-                    phrase!("The read could not get the newer version from {nodes}.", nodes),
-                )
-                .because(faults);
+            if account.round.is_none() {
+                step.and(phrase!("The vote of {node} was only a hint for {owner}.", node, owner));
+                step.because([setting("quorum", "sloppy")]);
             }
         }
     }
 
-    /// Says why a replica that has answered a read lacks a write.
+    /// Explains a request that lacks a write which some node has.
+    pub fn missed(&mut self, read: &Course, write: &Write, written: &Course) {
+        self.responses(read);
+        self.acknowledgements(written, write);
+        if !self.overwritten(read, write, written) {
+            let (reading, owners) = (read.reading(), self.past.world.owners(&write.sent.key));
+            let is_scan = reading.page().is_some_and(|it| it.is_scan());
+            let stands_for = |node: &NodeId| reading.replaced_by(*node).unwrap_or(*node);
+            for replica in reading
+                .voters()
+                .into_iter()
+                .filter(|it| !is_scan || owners.contains(&stands_for(it)))
+            {
+                self.lacks(replica, read, write, written);
+            }
+            self.out_of_reach(read, written);
+        }
+        if self.has_leaders() && (read.is_consistent() || read.is_write()) {
+            self.former_leader(read);
+        }
+        self.end_chain(2);
+        self.blame_gap(read, written);
+    }
+
+    /// Explains a request that lacks a write which no node has any more.
+    pub fn erased(&mut self, read: &Course, write: &Write, written: &Course) {
+        let past = self.past;
+        self.responses(read);
+        self.acknowledgements(written, write);
+        let w = self.w_of(Some(written), read);
+        self.steps[1].and(phrase!("No node has that write any more.")).because([setting("w", w)]);
+        let (mut holders, mut by) = (Vec::new(), written.ended);
+        for (at, node, note) in past.notes([write.began, read.ended]) {
+            let stamp =
+                if let Note::Applied { stamp, .. } = *note { Some(stamp) } else { stored(note) };
+            if stamp.is_some_and(|it| write.stamps.contains(&it))
+                && let Some(erasure) = past.erasure(node, [at, read.ended])
+                && !holders.contains(&node)
+            {
+                add_new(&mut holders, node);
+                by = by.max(Instant::of(erasure));
+                self.lost_there(node, erasure);
+            }
+        }
+        if !self.overwritten(read, write, written) {
+            let replicas = written.account.ballots.iter().map(|it| it.owner);
+            for replica in replicas.filter(|it| !holders.contains(it)) {
+                self.undelivered(replica, by, write, written, true);
+            }
+            self.rule_of_gap(Gap::LostDisks);
+        }
+        self.end_chain(2);
+        let n = past.world.config().n;
+        self.ideas.splice(..0, (w < n).then_some(Change::Quorums { r: None, w: Some(w + 1) }));
+    }
+
+    /// Says that no cause was found, unless one of the steps from this one on has any.
+    pub fn end_chain(&mut self, first: usize) {
+        if self.steps.iter().skip(first).all(|it| it.causes.is_empty()) {
+            self.steps.last_mut().into_iter().for_each(|it| drop(it.because([Cause::NotFound])));
+        }
+    }
+
+    fn lost_there(&mut self, nodes: NodeId, erasure: &Event) {
+        let sentence = phrase!("The write had reached {nodes}, but was lost there.", nodes);
+        self.step(Instant::of(erasure), nodes, sentence).because(named_by([erasure]));
+    }
+
+    /// Says so if an earlier round of consensus has missed a write, and has replaced it by an older version.
+    fn overwritten(&mut self, read: &Course, write: &Write, written: &Course) -> bool {
+        let (past, key) = (self.past, &write.sent.key);
+        let Some(own) = write.acknowledged(read.ended) else { return false };
+        let round =
+            past.notes([write.began, read.began]).find_map(|(at, node, note)| match *note {
+                Note::Proposes { request, ballot, found: Some(found) }
+                    if found < own && own < ballot =>
+                {
+                    past.course(request)
+                        .filter(|it| it.sent.key == *key)
+                        .map(|it| (at, node, Some(it)))
+                }
+                Note::ProposesAgain { key: ref of, ballot, found }
+                    if of == key && found < own && own < ballot =>
+                {
+                    Some((at, node, None))
+                }
+                _ => None,
+            });
+        let Some((at, node, round)) = round else { return false };
+        let sentence = phrase!(
+            "A round of consensus wrote the older version again: {node} had not heard of the write.",
+            node
+        );
+        self.step(at, node, sentence).because(round.as_ref().map(|it| Cause::Request(it.request)));
+        if let Some(round) = round.and_then(|it| self.follow(it.request)) {
+            for replica in written.account.voters() {
+                if let Some(it) = self.first_obstacle(&round, replica) {
+                    self.step(it.at, replica, it.sentence).because(it.causes);
+                }
+            }
+            self.promises(&round, Some(written))
+                .err()
+                .into_iter()
+                .for_each(|gap| self.rule_of_gap(gap));
+        }
+        true
+    }
+
+    /// Names the faults that have kept a request from the replicas which had acknowledged a write.
+    fn out_of_reach(&mut self, read: &Course, written: &Course) {
+        let voters = read.reading().voters();
+        for nodes in written.account.voters().into_iter().filter(|it| !voters.contains(it)) {
+            let is_stopped = |it: &&Arrow| {
+                [it.from, it.to].contains(&nodes.into())
+                    && it.sent < read.ended
+                    && it.kind != MessageKind::Repair
+            };
+            let mishaps =
+                read.arrows().filter(is_stopped).filter_map(|it| Mishap::of(it, Instant::END));
+            if let Some(mishap) =
+                mishaps.into_iter().find(Mishap::is_stop).filter(|_| !self.has_leaders())
+            {
+                let sentence =
+                    phrase!("The read could not get the newer version from {nodes}.", nodes);
+                self.step(mishap.at.min(read.ended), nodes, sentence).because(mishap.causes);
+            }
+        }
+    }
+
+    /// Says why a replica that has answered a request lacks a write.
     pub fn lacks(&mut self, replica: NodeId, read: &Course, write: &Write, written: &Course) {
-        let (past, by) = (self.past, read_at(read, replica));
-        if let Some(owner) = read.poll.as_ref().and_then(|it| it.replaced_by(replica)) {
-            let faults = past.interventions.before(by);
-            let coordinator = read.poll.as_ref().map_or(replica, |it| it.coordinator);
-            let fault = faults.filter(|it| it.stops(owner) || it.cuts(owner, coordinator)).take(1);
-            let now = past.between([coordinator, owner], read.span());
+        let (past, by) = (self.past, read.read_at(replica));
+        if let Some(owner) = read.reading().replaced_by(replica) {
             let sentence = phrase!(
                 "{node} is no replica, and answered in the place of {owner}.",
                 node = replica,
                 owner
             );
-            let causes = if now.is_empty() { blamed(fault) } else { blamed(now) };
-            self.step(by, replica, sentence).because(causes).because([setting("quorum", "sloppy")]);
-            return self.undelivered(owner, by, write, written, true);
+            self.step(by, replica, sentence).because([setting("quorum", "sloppy")]);
+            if let Some(it) = self.obstacle(read, owner, Instant::END).filter(|it| it.is_stop) {
+                self.step(it.at, owner, it.sentence).because(it.causes);
+            }
+            return;
         }
-        let copies = past.copies(write, by);
-        let Some((stored, ..)) = copies.iter().rfind(|it| it.1 == replica) else {
-            return self.undelivered(replica, by, write, written, false);
-        };
-        let loses = |it: &Command| match it {
-            Command::Wipe(node) => *node == replica,
-            // A follower learns again from its leader which entries are committed.
-            Command::Crash(node) => *node == replica && self.has_leaders(),
-            _ => false,
-        };
-        let loss = past.latest(by, loses).filter(|it| it.began > *stored);
-        let loss = loss.or_else(|| past.latest(by, |it| matches!(it, Command::ChangeTopology(_))));
-        let sentence =
-            phrase!("The write had reached {nodes}, but was lost there.", nodes = replica);
-        self.step(loss.map_or(*stored, |it| it.began), replica, sentence)
-            .because(or_slower(blamed(loss)));
+        match past.copies(write, by).iter().rfind(|(_, node, _)| *node == replica) {
+            // A scan may have asked it for other token ranges only.
+            Some((stored, ..)) => past
+                .erasure(replica, [*stored, by])
+                .into_iter()
+                .for_each(|it| self.lost_there(replica, it)),
+            None => self.undelivered(replica, by, write, written, false),
+        }
     }
 
     /// Says what became of a write on its way to a replica, and of its hint. With `only_faults`, a
     /// write that was merely slow is left out.
     pub fn undelivered(
         &mut self,
-        replica: NodeId,
+        nodes: NodeId,
         by: Instant,
         write: &Write,
         written: &Course,
         only_faults: bool,
     ) {
         use MessageKind::{Accept, Append, Chosen, Commit, Write};
-        let (past, nodes) = (self.past, replica);
-        let Some(poll) = &written.poll else { return };
-        let carries = |it: &&Hop| {
-            it.to == Address::Node(replica)
+        let (past, account) = (self.past, &written.account);
+        let carries = |it: &&Arrow| {
+            it.to == nodes.into()
+                && it.hint.is_none()
+                && it.sent <= by
                 && matches!(it.kind, Write | Accept | Chosen | Append | Commit)
         };
-        let hops: Vec<&Hop> = written.hops.iter().filter(carries).collect();
-        let mishap =
-            hops.iter().find_map(|hop| Some((hop.stopped().min(by), past.mishap(hop, by)?)));
-        let is_under_way = matches!(mishap, Some((_, (Mishap::UnderWay, _))));
-        let arrived = hops.iter().filter_map(|it| it.delivered()).next_back();
-        let (instant, sentence, mut causes) = match (mishap, arrived) {
-            (Some((sent, (mishap, causes))), _) => (sent, mishap.phrase(replica.into()), causes),
-            _ if !poll.replicas.contains(&replica) => {
-                let causes = match write.sent.overrides.n {
-                    Some(n) => vec![setting("n", n)],
-                    None => or_slower(blamed(
-                        past.latest(by, |it| matches!(it, Command::ChangeTopology(_))),
-                    )),
-                };
-                (
-                    poll.began,
-                    phrase!("The write was not sent to {nodes}: it went to other replicas.", nodes),
-                    causes,
-                )
+        let mishaps = || written.arrows().filter(carries).filter_map(|it| Mishap::of(it, by));
+        let mishap = mishaps().find(|it| !it.causes.is_empty()).or_else(|| mishaps().next());
+        let gap = if self.has_leaders() { self.behind(written, nodes, by) } else { Vec::new() };
+        let is_under_way = mishap.as_ref().is_some_and(|it| it.state == State::UnderWay);
+        let arrived = written.arrows().filter(carries).filter_map(Arrow::delivered).next();
+        let (instant, sentence, causes) = match mishap {
+            Some(mishap) if mishap.is_stop() => {
+                (mishap.at, mishap.phrase(nodes.into()), mishap.causes)
             }
-            _ if self.has_leaders() || poll.is_round => {
-                let sentence = phrase!("The news of its success had not reached {nodes}.", nodes);
-                (poll.decided.unwrap_or(poll.began), sentence, vec![Cause::Slower])
-            }
-            (None, None) if replica != poll.coordinator => {
-                let last = past
-                    .interventions
-                    .before(poll.began)
-                    .find(|it| it.stops(replica) || it.cuts(replica, poll.coordinator));
+            _ if !gap.is_empty() => {
                 let sentence = phrase!(
-                    "The write was not sent to {nodes}, because of a suspected failure.",
+                    "{nodes} still lacked earlier entries of the log, and takes them only in order.",
                     nodes
                 );
-                (poll.began, sentence, or_slower(blamed(last)))
+                (arrived.unwrap_or(written.ended).min(by), sentence, gap)
             }
-            (None, arrived) => {
-                let arrived = arrived.unwrap_or(poll.began);
-                let (holdup, causes) = past.holdup(written, replica, [arrived, by]);
-                (arrived, holdup.phrase(replica), causes)
+            Some(mishap) => {
+                (mishap.at, mishap.phrase(nodes.into()), past.under_way(mishap.causes, by))
+            }
+            None if account.ballots.iter().all(|it| it.owner != nodes) => {
+                return self.not_sent(nodes, by, write, written);
+            }
+            None if arrived.is_none() && account.coordinator != Some(nodes) => {
+                let Some(it) = self.obstacle(written, nodes, by) else { return };
+                (it.at, it.sentence, it.causes)
+            }
+            None => {
+                let arrived = arrived.unwrap_or(written.coordinated());
+                let (holdup, causes) = past.holdup(written, nodes, [arrived, by]);
+                (arrived, holdup.phrase(nodes), causes)
             }
         };
-        // A leader keeps trying, and so does a round.
-        if self.has_leaders() || poll.is_round || hops.is_empty() {
-            let span = [poll.began, by];
-            let mut faults = past.between([poll.coordinator, replica], span);
-            faults.extend(past.during(span, |it| {
-                it.slows(replica) || it.delays(poll.coordinator.into(), replica.into())
-            }));
-            if faults.is_empty() && hops.is_empty() {
-                faults.extend(
-                    past.interventions
-                        .before(by)
-                        .find(|it| it.stops(replica) || it.cuts(poll.coordinator, replica)),
-                );
-            }
-            causes.retain(|it| faults.is_empty() || *it != Cause::Slower);
-            causes.extend(blamed(faults));
+        let is_fault = causes.iter().any(|it| !matches!(it, Cause::Slower | Cause::NotFound));
+        let is_waiting =
+            [Holdup::Disk, Holdup::Queued].iter().any(|it| it.phrase(nodes) == sentence);
+        if is_fault || !only_faults {
+            self.step(instant, nodes, sentence).because(causes);
         }
-        let is_slower = causes == [Cause::Slower];
-        if !(is_slower && only_faults) {
-            self.step(instant, replica, sentence).because(causes);
-        }
-        if !is_slower && !is_under_way && !self.has_leaders() && !poll.is_round {
-            self.hint(replica, by, written);
+        if is_fault && !is_under_way && !is_waiting && account.quorum() != Quorum::Majority {
+            self.hint(nodes, by, written);
             self.not_repaired(by);
         }
     }
 
-    fn missed_with_leaders(&mut self, read: &Course) {
-        if !is_consistent(read) {
-            self.steps[0].because([setting("consistent", false)]);
-            self.ideas.push(Change::Consistent);
-            return self.rule(
-                "leader-write",
-                phrase!(
-                    "A follower can be behind its leader. A strongly consistent read asks the \
-                     leader."
-                ),
-            );
-        }
-        let owners = self.past.world.owners(&read.sent.key);
-        let clocks = self.past.interventions.before(read.ended);
-        let clocks = clocks.filter(|it| owners.iter().any(|node| it.sets_clock_of(*node)));
-        let sentence = phrase!(
-            "By its own clock, {nodes} still had the lease. Another node was the leader already.",
-            nodes = read.counted()
-        );
-        let modes = self.past.config_at(read.began).modes;
-        let place = read.poll.as_ref().map_or(read.client(), |it| it.coordinator.into());
-        self.step(read.ended, place, sentence)
-            .because(blamed(clocks))
-            .because([setting("margin", modes.margin)]);
-        self.rule(
-            "leader-failover",
-            phrase!("A lease is only safe while clocks run at nearly the same speed."),
-        );
-    }
-
-    fn missed_with_quorums(&mut self, read: &Course, written: &Course) {
-        let Some((poll, write)) = read.poll.as_ref().zip(written.poll.as_ref()) else { return };
-        let config = self.past.config_at(read.began);
-        let (n, w) = (config.n, write.needed);
-        let r = match read.answer {
-            Answer::Page(_) => read.sent.overrides.r.unwrap_or(config.r),
-            _ => poll.needed,
+    /// Says why a write was not sent to a node that is a replica for a later read.
+    fn not_sent(&mut self, nodes: NodeId, by: Instant, write: &Write, written: &Course) {
+        let fetches = |it: &EventKind| matches!(*it, EventKind::Noted { node, note: Note::Streams { .. } } if node == nodes);
+        let fetch = self.past.matching([write.began, by], fetches).next_back();
+        let Some(fetch) = fetch.filter(|_| write.sent.overrides.n.is_none()) else {
+            let sentence =
+                phrase!("The write was not sent to {nodes}: it went to other replicas.", nodes);
+            let own = write.sent.overrides.n.map(|n| setting("n", n));
+            self.step(written.coordinated(), nodes, sentence)
+                .because(or_not_found(Vec::from_iter(own)));
+            return;
         };
-        if r + w <= n {
-            self.steps[0]
-                .because([setting("r", r)])
-                .because(read.sent.overrides.n.map(|n| setting("n", n)));
-            if let Some(acknowledgements) = self.steps.get_mut(1) {
-                acknowledgements.because([setting("w", w)]);
+        let sentence = phrase!("{nodes} became a replica only after the write.", nodes)
+            .or(phrase!("{nodes} became replicas only after the write."));
+        self.step(Instant::of(fetch), nodes, sentence).because(named_by([fetch]));
+        let copies = self.past.copies(write, Instant::of(fetch));
+        for replica in written.account.ballots.iter().map(|it| it.owner) {
+            match copies.iter().find(|(_, node, _)| *node == replica) {
+                Some((stored, ..)) => self
+                    .past
+                    .erasure(replica, [*stored, by])
+                    .into_iter()
+                    .for_each(|it| self.lost_there(replica, it)),
+                None => self.undelivered(replica, Instant::of(fetch), write, written, true),
             }
-            self.rule(
-                "04-overlap",
-                phrase!(
-                    "R + W = {sum} is not more than N = {n}, so a read can miss a write.",
-                    sum = r + w,
-                    n
-                ),
-            );
-            let majority = n / 2 + 1;
-            self.ideas.insert(0, Change::Quorums { r: Some(n - w + 1), w: None });
-            if w < majority {
-                self.ideas.insert(1, Change::Quorums { r: Some(majority), w: Some(majority) });
-            }
-        } else if !poll.fallbacks.is_empty() || !write.fallbacks.is_empty() {
-            self.rule(
-                "06-sloppy-quorum",
-                phrase!(
-                    "A sloppy quorum counts other nodes than the replicas, so R + W > N promises \
-                     no overlap."
-                ),
-            );
-            self.ideas.insert(0, Change::Mode("quorum", "strict"));
-        } else {
-            self.rule(
-                "04-overlap",
-                phrase!(
-                    "R + W > N keeps its promise only while the replicas keep what they have \
-                     acknowledged."
-                ),
-            );
         }
     }
-}
-
-pub(super) fn is_consistent(read: &Course) -> bool {
-    match &read.sent.action {
-        Action::Page(page) => page.is_consistent(),
-        action => *action == Action::GetConsistent,
-    }
-}
-
-/// Returns when a replica read its copy.
-pub(super) fn read_at(read: &Course, replica: NodeId) -> Instant {
-    let is_result = |it: &&Hop| {
-        it.from == Address::Node(replica)
-            && matches!(it.kind, MessageKind::ReadResult | MessageKind::Page)
-    };
-    let own = notes(&read.events).find(|(_, node, note)| {
-        *node == replica
-            && match note {
-                Note::Voted { replica: it, .. } | Note::ToldPart { replica: it, .. } => {
-                    *it == replica
-                }
-                note => matches!(note, Note::ReadsPart { .. }),
-            }
-    });
-    read.hops.iter().find(is_result).map(|it| it.sent).or(own.map(|it| it.0)).unwrap_or(read.ended)
 }

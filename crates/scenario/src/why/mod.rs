@@ -1,21 +1,24 @@
-//! Why? The explanation of a result, from the trace and from the faults that were in force.
+//! Why? The explanation of a result, from the events of the trace.
 //!
 //! ```text
-//!   events ─▶ Past ─▶ Finding ─▶ Inquiry ─▶ steps, each ending at a command, a setting, or chance
-//!                                        └▶ What if: replays with one change
+//!   events ─▶ Past ─▶ account and verdict ─▶ Inquiry ─▶ steps
+//!                                                    └▶ What if: replays with one change
 //! ```
 //!
-//! Replays do not find the causes: where two faults hide each other, leaving out either one changes
-//! nothing. So each message is followed, and every fault that stood in its way is named.
+//! A chain of steps ends at a command that an event names, at a setting, at a message that was seen to be
+//! slower, or with the statement that no cause was found. No code here searches for a fault that happened
+//! to be in force. Replays do not find the causes either: where two faults hide each other, leaving out one
+//! changes nothing. `tests/why/audit` checks each sentence against the trace.
 //!
 //! | module | contents |
 //! |---|---|
-//! | `interventions`, `past`, `course` | the facts: commands, writes, and the messages and votes of a request |
+//! | `past`, `course` | the facts: events, writes, settings, and the account of a request |
 //! | `finding` | what is remarkable about a result |
 //! | `delivery` | what kept a message from arriving |
 //! | `missed`, `repair`, `lag` | the steps of a stale read |
 //! | `failure`, `votes`, `refusals`, `leadership` | those of a failure |
 //! | `conflicts`, `success`, `latency` | those of all other results |
+//! | `guarantee` | the rule: what the settings promise |
 //! | `what_if`, `replay` | the rows of What if |
 //! | `phrase`, `text` | sentences for any language, and the output of the command `why` |
 
@@ -25,8 +28,8 @@ mod course;
 mod delivery;
 mod failure;
 mod finding;
+mod guarantee;
 mod inquiry;
-mod interventions;
 mod lag;
 mod latency;
 mod leadership;
@@ -42,18 +45,17 @@ mod votes;
 mod what_if;
 
 pub use cause::Cause;
-pub use finding::Verdict;
+pub use finding::Finding;
 pub use inquiry::{Rule, Step};
-pub use interventions::{Instant, Intervention, Interventions};
 pub use latency::{Leg, legs};
 pub use phrase::{Content, Phrase, Word};
 pub use replay::{Effect, Outcome, Replay};
-pub use what_if::{WhatIf, without};
+pub use what_if::WhatIf;
 
 use std::sync::Arc;
 
+use crate::account::Instant;
 use course::{Course, found};
-use finding::Finding;
 use inquiry::Inquiry;
 use past::Past;
 use phrase::phrase;
@@ -75,7 +77,7 @@ pub struct Explanation {
     pub item: Option<ItemKey>,
     /// The instant of its response.
     pub ended: Instant,
-    pub verdict: Verdict,
+    pub finding: Finding,
     pub question: Phrase,
     /// From the result back to its causes.
     pub steps: Vec<Step>,
@@ -104,75 +106,45 @@ pub fn explain(history: &History, request: Option<RequestId>) -> Result<Explanat
         })
     })?;
     // A later command may have given the item other replicas.
-    let is_changed = past.interventions.iter().any(|it| it.began > course.ended);
-    let then = is_changed.then(|| history.world_after(course.ended.event)).flatten();
-    let past = past.seen_in(then.as_ref());
-    let (mut inquiry, finding) = (Inquiry::new(&past), past.judge(&course));
-    let is_forgotten = history.metrics().is_stale(request) && !past.is_whole;
-    let verdict = match &finding {
-        Finding::Fine(_) | Finding::Nothing(_) if is_forgotten => {
-            inquiry.responses(&course);
-            let sentence = phrase!("A newer write had already been acknowledged.");
-            inquiry.steps[0].and(sentence).because([Cause::Forgotten]);
-            Verdict::Stale
-        }
-        finding => inquiry.explain(&course, finding),
-    };
-    let write = match &finding {
-        Finding::Missed(it) | Finding::NotReplicated(it) | Finding::Unacknowledged(it) => Some(it),
-        Finding::Lost { write, .. } if !course.is_write() => Some(write),
-        Finding::NotIndexed(update) => Some(&update.write),
-        _ => None,
-    };
-    let what_ifs = match verdict {
-        Verdict::Success | Verdict::Siblings | Verdict::Refused | Verdict::NotFound => Vec::new(),
-        _ => inquiry.what_ifs(history.branch(), &course, verdict, write),
+    let then =
+        past.has_commands_after(course.ended).then(|| history.world_after(course.ended.event));
+    let past = past.seen_in(then.as_ref().and_then(Option::as_ref));
+    let mut inquiry = Inquiry::new(&past);
+    let finding = inquiry.explain(&course);
+    let what_ifs = match finding {
+        Finding::Success | Finding::Siblings | Finding::Refused | Finding::NotFound => Vec::new(),
+        _ => inquiry.what_ifs(history.branch(), &course, finding),
     };
     Ok(Explanation {
         request,
         sent: Arc::clone(course.sent),
-        item: course.sent.item().or(write.map(|it| &it.sent.key)).cloned(),
+        item: course.sent.item().or(inquiry.write.as_ref().map(|it| &it.sent.key)).cloned(),
         ended: course.ended,
-        verdict,
-        question: question(&course, verdict),
+        finding,
+        question: question(&course, finding),
         steps: inquiry.joined_steps(),
         rule: inquiry.rule,
-        requests: inquiry.requests.into_iter().chain([request]).collect(),
+        requests: inquiry
+            .requests
+            .into_iter()
+            .filter(|it| *it != request)
+            .chain([request])
+            .collect(),
         what_ifs,
     })
 }
 
-impl Inquiry<'_, '_> {
-    fn explain(&mut self, course: &Course, finding: &Finding) -> Verdict {
-        match finding {
-            Finding::Missed(write) if self.missed(course, write) => return Verdict::Resurrected,
-            Finding::Fine(write) if self.succeeded(course, write.as_ref()) => return Verdict::Slow,
-            Finding::Missed(_) | Finding::Fine(_) => {}
-            Finding::Failed => self.failed(course),
-            Finding::ByRule => self.by_rule(course),
-            Finding::NotReplicated(write) => self.not_replicated(course, write),
-            Finding::NotIndexed(update) => self.not_indexed(course, update),
-            Finding::Lost { write, stamp, winner } => {
-                self.lost(course, write, *stamp, winner.as_ref())
-            }
-            Finding::Unacknowledged(write) => self.unacknowledged(course, write),
-            Finding::Siblings(writes) => self.siblings(course, writes),
-            Finding::Refused(writer) => self.refused(course, writer.as_ref()),
-            Finding::Nothing(last) => self.nothing(course, last.as_ref()),
-        }
-        finding.verdict()
-    }
-}
-
-fn question(course: &Course, verdict: Verdict) -> Phrase {
+fn question(course: &Course, finding: Finding) -> Phrase {
     let value = found(course.answer);
-    match (verdict, course.answer) {
-        (Verdict::Failed, _) if course.is_write() => phrase!("Why did the write fail?"),
-        (Verdict::Failed, _) => phrase!("Why did the read fail?"),
-        (Verdict::Slow, _) => phrase!("Why did it take {took}?", took = course.took()),
-        (Verdict::Refused, _) => phrase!("Why was nothing written?"),
-        (Verdict::LostWrite, Answer::Written { .. }) => phrase!("Why was the write lost?"),
-        (Verdict::Siblings, _) => phrase!("Why {count} siblings?", count = value.len()),
+    match (finding, course.answer) {
+        (Finding::Failed, _) if course.is_write() => phrase!("Why did the write fail?"),
+        (Finding::Failed, _) => phrase!("Why did the read fail?"),
+        (Finding::Slow, _) => phrase!("Why did it take {took}?", took = course.took()),
+        (_, Answer::ConditionFailed { .. } | Answer::Rejected { .. }) => {
+            phrase!("Why was nothing written?")
+        }
+        (Finding::LostWrite, Answer::Written { .. }) => phrase!("Why was the write lost?"),
+        (Finding::Siblings, _) => phrase!("Why {count} siblings?", count = value.len()),
         _ if course.is_write() => phrase!("Why did the write succeed?"),
         (_, Answer::Page(_) | Answer::Transacted(_)) => phrase!("Why these items?"),
         _ if value.is_empty() => phrase!("Why was the item not found?"),

@@ -4,19 +4,24 @@ use std::collections::btree_map::{BTreeMap, Entry};
 use std::sync::Arc;
 
 use super::course::{Course, notes};
-use super::interventions::{Instant, Intervention, Interventions};
 use super::phrase::Content;
+use crate::account::Instant;
 use ringscope_engine::base::{NodeId, RequestId};
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::protocol::{Action, Answer, Cause, ClientRequest, Note, Write as Change};
-use ringscope_engine::sim::{ClusterConfig, Command, Event, EventKind, World};
+use ringscope_engine::protocol::load::Policy;
+use ringscope_engine::protocol::{
+    Action, Answer, Capability, Cause, ClientRequest, Note, Write as Change,
+};
+use ringscope_engine::ring::{self, OperatorRequest};
+use ringscope_engine::sim::{ClusterConfig, Command, Event, EventKind, Guarantees, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;
 
 pub(super) struct Past<'a> {
     /// The events that are kept, up to the cursor.
     events: Vec<&'a Event>,
-    pub interventions: Interventions,
+    /// The commands other than requests, also where their events are not kept.
+    commands: Vec<(Instant, Command)>,
     /// Whether no event since the origin is missing.
     pub is_whole: bool,
     pub origin: &'a World,
@@ -33,8 +38,6 @@ pub(super) struct Write<'a> {
     pub answer: Option<(&'a Answer, Instant)>,
     /// The stamps under which nodes have stored it. A round of consensus can write it again.
     pub stamps: Vec<Stamp>,
-    /// When the first node did.
-    pub stored: Option<Instant>,
 }
 
 impl Write<'_> {
@@ -46,9 +49,13 @@ impl Write<'_> {
         }
     }
 
-    /// Whether it was stored, and had ended. A write that has timed out can still be stored later.
-    pub fn precedes(&self, instant: Instant) -> bool {
-        self.answer.zip(self.stored).is_some_and(|((_, ended), stored)| ended.max(stored) < instant)
+    /// When it ended, or else when it began.
+    pub fn instant(&self) -> Instant {
+        self.answer.map_or(self.began, |(_, ended)| ended)
+    }
+
+    pub fn has_failed(&self) -> bool {
+        self.answer.is_some_and(|(answer, _)| answer.failure().is_some())
     }
 
     pub fn is_delete(&self) -> bool {
@@ -70,20 +77,23 @@ impl<'a> Past<'a> {
         let (kept, end) = (history.events(), history.moment().events);
         let events: Vec<&Event> = kept.iter().take_while(|event| event.seq < end).collect();
         let first = events.first().map_or(Instant::at(history.world().now()), |it| Instant::of(it));
-        let mut interventions = Interventions::of_origin(history.origin());
-        // Commands are always kept, also where their events are not.
+        let faults = history.origin().faults_in_force().into_iter();
+        let mut commands =
+            Vec::from_iter(faults.map(|it| (Instant::at(history.origin().now()), it)));
         let logged = history.branch().run().logged().iter();
         for step in logged.take_while(|it| it.after < first.event).filter(|it| !it.is_request()) {
-            match step.command() {
-                Command::Schedule { at, command } if at < first.at => {
-                    interventions.add(Instant { at: step.at, event: step.after }, &command);
-                }
-                command => interventions.add(Instant { at: step.at, event: step.after }, &command),
-            }
+            commands.push(match step.command() {
+                Command::Schedule { at, command } if at < first.at => (Instant::at(at), *command),
+                command => (Instant { at: step.at, event: step.after }, command),
+            });
         }
-        events.iter().for_each(|event| interventions.add_event(event));
+        commands.extend(events.iter().filter_map(|event| match &event.kind {
+            EventKind::Commanded(command) => Some((Instant::of(event), (**command).clone())),
+            _ => None,
+        }));
+        commands.sort_by_cached_key(|(instant, _)| *instant);
         let is_whole = first.event <= history.start().events;
-        Self { events, interventions, is_whole, origin: history.origin(), world: history.world() }
+        Self { events, commands, is_whole, origin: history.origin(), world: history.world() }
     }
 
     /// Takes replicas and schemas from another world than that at the cursor.
@@ -109,7 +119,8 @@ impl<'a> Past<'a> {
     }
 
     pub fn course(&self, request: RequestId) -> Option<Course<'a>> {
-        Course::of(self.events.iter().copied().filter(|it| it.kind.request() == Some(request)))
+        let events = self.events.iter().copied().filter(|it| it.kind.request() == Some(request));
+        Course::of(events, self.has_leaders())
     }
 
     /// Returns the requests that began in a span, oldest first.
@@ -123,31 +134,58 @@ impl<'a> Past<'a> {
         })
     }
 
-    /// Returns the interventions of a kind that were in force at any instant of a span.
-    pub fn during(
+    /// Returns the events of a span that are of some kind.
+    pub fn matching(
         &self,
         span: [Instant; 2],
-        is_it: impl Fn(&Intervention) -> bool,
-    ) -> Vec<&Intervention> {
-        self.interventions.iter().filter(|it| it.overlaps(span) && is_it(it)).collect()
+        is_it: impl Fn(&EventKind) -> bool,
+    ) -> impl DoubleEndedIterator<Item = &'a Event> {
+        self.events(span).iter().copied().filter(move |it| is_it(&it.kind))
     }
 
-    /// Returns the latest intervention of a kind before an instant, in force or not.
-    pub fn latest(&self, by: Instant, is_it: impl Fn(&Command) -> bool) -> Option<&Intervention> {
-        self.interventions.before(by).find(|it| is_it(&it.command))
+    pub fn has_leaders(&self) -> bool {
+        self.world.has(Capability::Log)
+    }
+
+    /// Whether any command has followed an instant.
+    pub fn has_commands_after(&self, instant: Instant) -> bool {
+        self.commands.last().is_some_and(|(at, _)| *at > instant)
     }
 
     pub fn config_at(&self, instant: Instant) -> ClusterConfig {
-        let mut config = *self.origin.config();
-        for it in self.interventions.iter().take_while(|it| it.began < instant) {
-            match it.command {
-                Command::SetQuorum { r, w } => (config.r, config.w) = (r, w),
-                Command::SetModes(modes) => config.modes = modes,
-                Command::SetCapacity(changes) => config.capacity = config.capacity.with(changes),
+        self.guarantees_at(instant).config
+    }
+
+    /// Returns the settings at an instant, and what has weakened their guarantees until then. It counts
+    /// each lost disk, also one that was rebuilt, and so promises no more than holds.
+    pub fn guarantees_at(&self, instant: Instant) -> Guarantees {
+        let mut all = Guarantees::new(*self.origin.config());
+        for (_, command) in self.commands.iter().take_while(|(at, _)| *at < instant) {
+            match *command {
+                Command::SetQuorum { r, w } => (all.config.r, all.config.w) = (r, w),
+                Command::SetModes(modes) => all.config.modes = modes,
+                Command::SetCapacity(changes) => {
+                    all.config.capacity = all.config.capacity.with(changes)
+                }
+                Command::Wipe(_) => all.lost_disks += 1,
+                Command::ChangeTopology(ref request) => {
+                    all.has_ring_changed = true;
+                    all.lost_disks += usize::from(matches!(
+                        request,
+                        OperatorRequest::Change(ring::Change::Replace { .. })
+                    ));
+                }
+                Command::SetClock { drift_ppm, .. } => {
+                    all.has_wrong_clock = true;
+                    all.has_exceeded_margin |= drift_ppm
+                        .is_some_and(|it| it.unsigned_abs() > all.config.modes.max_drift());
+                }
                 _ => {}
             }
+            all.has_ring_changed |= all.config.modes.balancer != Policy::Off;
         }
-        config
+        all.has_ring_changed |= all.config.modes.balancer != Policy::Off;
+        all
     }
 
     /// Returns the writes of some items up to an instant, oldest first. Those of a table that was
@@ -168,7 +206,6 @@ impl<'a> Past<'a> {
                             began,
                             answer: None,
                             stamps: Vec::new(),
-                            stored: None,
                         });
                     }
                     continue;
@@ -195,12 +232,11 @@ impl<'a> Past<'a> {
                 && let Some(at) = *entry.insert(writer)
             {
                 writes[at].stamps.push(stamp);
-                writes[at].stored.get_or_insert(Instant::of(event));
             }
         }
-        for it in self.interventions.before(by) {
-            if let Command::DropTable(table) = &it.command {
-                writes.retain(|write| write.began > it.began || write.sent.key.table() != table);
+        for (at, command) in &self.commands {
+            if let (Command::DropTable(table), true) = (command, *at < by) {
+                writes.retain(|write| write.began > *at || write.sent.key.table() != table);
             }
         }
         writes
@@ -227,4 +263,12 @@ pub(super) fn stored(note: &Note) -> Option<Stamp> {
         | Note::KeepsHint { stamp, .. } => Some(stamp),
         _ => None,
     }
+}
+
+/// Returns the write that has made a version.
+pub(super) fn writer_of<'w, 'a>(
+    writes: &'w [Write<'a>],
+    stamp: Option<Stamp>,
+) -> Option<&'w Write<'a>> {
+    writes.iter().rfind(|it| stamp.is_some_and(|stamp| it.stamps.contains(&stamp)))
 }

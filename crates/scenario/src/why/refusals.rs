@@ -1,27 +1,24 @@
 //! Requests that a rule, a limit or a lock has turned away.
 
-use super::cause::{Cause, blamed, setting};
+use super::cause::{Cause, named_by, or_not_found, setting};
 use super::course::Course;
 use super::delivery::lately;
 use super::inquiry::Inquiry;
 use super::phrase::phrase;
-use ringscope_engine::protocol::{Action, Failure};
-use ringscope_engine::sim::Command;
+use crate::account::Instant;
+use ringscope_engine::protocol::{Action, Failure, Write};
+use ringscope_engine::sim::{Command, EventKind};
 
 impl Inquiry<'_, '_> {
     pub fn by_rule(&mut self, course: &Course) {
-        let is_it = |it: &Command| Some(it.to_string().as_str()) == course.rule();
-        let is_rule = |it: &Command| matches!(it, Command::Fail(_) | Command::Stale(..));
-        let rule = self
-            .past
-            .latest(course.ended, is_it)
-            .or_else(|| self.past.latest(course.ended, is_rule));
-        let sentence = phrase!(
-            "The rule “{rule}” chose the response, and not the nodes.",
-            rule = course.rule().unwrap_or_default().to_owned()
-        );
-        self.step(course.began, course.client(), sentence)
-            .because([rule.map_or(Cause::Forgotten, Cause::from)]);
+        let acted = course
+            .events
+            .iter()
+            .copied()
+            .rfind(|it| matches!(it.kind, EventKind::RuleActed { .. }));
+        let rule = course.account.rule.clone().unwrap_or_default();
+        let sentence = phrase!("The rule “{rule}” chose the response, and not the nodes.", rule);
+        self.step(course.began, course.client(), sentence).because(or_not_found(named_by(acted)));
     }
 
     pub fn throttled(&mut self, course: &Course, failure: Failure) {
@@ -56,26 +53,36 @@ impl Inquiry<'_, '_> {
     }
 
     pub fn locked(&mut self, course: &Course) {
-        let mut earlier = self.past.requests([self.past.start(), course.ended]);
-        let holder = earlier.rfind(|(id, it)| {
-            *id != course.request
-                && matches!(it.action, Action::Transact(_))
-                && it.keys().any(|key| course.sent.keys().any(|own| own == key))
+        let past = self.past;
+        let locks = past
+            .requests([past.start(), course.ended])
+            .filter(|(id, it)| *id != course.request && it.key == course.sent.key);
+        let holder = locks.rev().find_map(|(id, it)| match it.action {
+            Action::Write(Write::Lock { by, .. }, _) => {
+                let is_refused =
+                    |it: Course| it.answer.failure().is_some_and(|it| !it.leaves_write_unknown());
+                (!past.course(id).is_some_and(is_refused)).then_some(by)
+            }
+            _ => None,
         });
-        let crash = self.past.latest(course.ended, |it| *it == Command::CrashCoordinators);
-        let Some((holder, sent)) = holder else {
-            self.steps[0].because([Cause::Forgotten]);
+        let asked = |it: &EventKind| matches!(it, EventKind::Asked { request, .. } if Some(*request) == holder);
+        let first = past.matching([past.start(), course.ended], asked).next();
+        let Some((first, EventKind::Asked { request: holder, client_request: sent })) =
+            first.map(|it| (Instant::of(it), &it.kind))
+        else {
+            self.steps[0].because([Cause::NotFound]);
             return;
         };
-        let crash = crash
-            .filter(|it| self.past.requests([it.began, course.ended]).all(|it| it.0 != holder));
+        let is_crash = |it: &EventKind| matches!(it, EventKind::Commanded(command) if **command == Command::CrashCoordinators);
+        let crash = named_by(past.matching([first, course.ended], is_crash).next());
+        self.follow(*holder);
         let sentence = phrase!(
             "A transaction of {client} had locked the item, and had not finished.",
             client = sent.client
         );
         self.step(course.ended, course.client(), sentence)
-            .because([Cause::Request(holder)])
-            .because(blamed(crash));
+            .because([Cause::Request(*holder)])
+            .because(crash);
         self.rule(
             "transactions",
             phrase!("A transaction locks its items until it commits or is cancelled."),

@@ -4,12 +4,11 @@
 //! only if it holds with other latencies too.
 
 use super::course::found;
-use super::finding::Verdict;
-use super::phrase::{Content, Phrase, phrase};
-use ringscope_engine::base::Duration;
-use ringscope_engine::protocol::Answer;
-use ringscope_engine::sim::{EventKind, World};
-use ringscope_engine::storage::ItemKey;
+use super::finding::Finding;
+use super::phrase::{Phrase, phrase};
+use ringscope_engine::base::{Duration, RequestId};
+use ringscope_engine::protocol::{Answer, Transacted};
+use ringscope_engine::sim::{EventKind, Verdict, World};
 use ringscope_engine::travel::Rerun;
 
 /// The number of further replays, each with other latencies, in which a cure must hold. They end early
@@ -24,14 +23,27 @@ const SLICE: u64 = 500;
 /// What a replay is compared with.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Goal {
-    pub verdict: Verdict,
-    pub key: ItemKey,
-    pub answer: Answer,
+    pub finding: Finding,
     pub took: Duration,
     /// The number of the explained request's command.
     pub command: usize,
-    /// The same for the write that it is about, with its version.
-    pub write: Option<(usize, Content)>,
+    pub write: Option<OtherWrite>,
+}
+
+/// The write that the explained result is about.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct OtherWrite {
+    /// The number of its command. A workload's or a transaction's write has none.
+    pub command: Option<usize>,
+    pub request: RequestId,
+    pub answer: Option<Answer>,
+}
+
+/// The response to the explained request in a replay.
+struct Response {
+    answer: Answer,
+    took: Duration,
+    verdict: Verdict,
 }
 
 /// The result of a replay.
@@ -67,14 +79,16 @@ struct Trial {
     world: World,
     rerun: Rerun,
     /// The responses to the explained request and to its write.
-    answer: Option<(Answer, Duration)>,
+    response: Option<Response>,
     written: Option<Answer>,
+    /// That write, if it had begun before the change.
+    earlier: Option<RequestId>,
 }
 
 impl Replay {
     pub(super) fn new(start: World, rerun: Rerun, goal: Goal) -> Self {
         Self {
-            trial: Trial::new(&start, &rerun),
+            trial: Trial::new(&start, &rerun, &goal),
             start,
             rerun,
             goal,
@@ -105,7 +119,7 @@ impl Replay {
             return Some(first.clone());
         }
         self.trials += 1;
-        self.trial = Trial::new(&self.start, &self.rerun);
+        self.trial = Trial::new(&self.start, &self.rerun, &self.goal);
         self.trial.world.reseed_network(self.start.config().seed.wrapping_add(self.trials));
         None
     }
@@ -120,91 +134,90 @@ impl Replay {
 }
 
 impl Trial {
-    fn new(start: &World, rerun: &Rerun) -> Self {
-        Self { world: start.clone(), rerun: rerun.clone(), answer: None, written: None }
+    fn new(start: &World, rerun: &Rerun, goal: &Goal) -> Self {
+        let earlier =
+            goal.write.as_ref().filter(|it| it.command.is_none_or(|it| it < rerun.first()));
+        let written =
+            earlier.filter(|it| !start.awaits(it.request)).and_then(|it| it.answer.clone());
+        let earlier = earlier.filter(|it| start.awaits(it.request)).map(|it| it.request);
+        Self { world: start.clone(), rerun: rerun.clone(), response: None, written, earlier }
     }
 
     fn advance(&mut self, goal: &Goal) -> bool {
         let has_ended = self.rerun.advance(&mut self.world, SLICE);
-        let write = goal.write.as_ref().and_then(|it| self.rerun.request_of(it.0));
+        let write =
+            goal.write.as_ref().and_then(|it| self.rerun.request_of(it.command?)).or(self.earlier);
         for event in self.world.take_events(Vec::new()) {
-            let request = event.kind.request();
-            let is_own = request == self.rerun.request_of(goal.command);
-            match event.kind {
-                EventKind::Answered { answer, took, .. } if is_own => {
-                    self.answer = Some((answer, took))
-                }
-                EventKind::Answered { answer, .. } if request == write => {
-                    self.written = Some(answer)
-                }
-                _ => {}
+            let EventKind::Answered { request, ref answer, took, .. } = event.kind else {
+                continue;
+            };
+            if Some(request) == self.rerun.request_of(goal.command) {
+                self.response = Some(Response {
+                    answer: answer.clone(),
+                    took,
+                    verdict: event.verdict().clone(),
+                });
+            } else if Some(request) == write {
+                self.written = Some(answer.clone());
             }
         }
         has_ended
     }
 
     fn outcome(&self, goal: &Goal) -> Outcome {
-        let outcome = |sentence, is_cure| Outcome {
-            sentence,
-            effect: if is_cure { Effect::Cure } else { Effect::NoCure },
+        use Effect::{Cure, Failure, NoCure};
+        let outcome = |sentence, effect| Outcome { sentence, effect };
+        let cure_if = |is_cure| if is_cure { Cure } else { NoCure };
+        let Some(Response { answer, took, verdict }) = &self.response else {
+            return outcome(phrase!("the request is refused"), Failure);
         };
-        let failure = |sentence| Outcome { sentence, effect: Effect::Failure };
-        let Some((answer, took)) = &self.answer else {
-            return failure(phrase!("the request is refused"));
+        let (took, value, is_fresh) = (*took, found(answer), !verdict.is_anomaly());
+        let has_failed = |answer: &Answer| match answer {
+            Answer::Transacted(outcome) => matches!(**outcome, Transacted::Cancelled(_)),
+            answer => answer.failure().is_some(),
         };
-        let (took, value) = (*took, found(answer));
-        let has_write_failed = self.written.as_ref().map(|it| it.failure().is_some());
-        match (goal.verdict, answer) {
-            (Verdict::Failed, Answer::Failed(_)) => outcome(phrase!("it fails too"), false),
-            (Verdict::FailedWriteRead, _) if has_write_failed == Some(false) => {
-                outcome(phrase!("the write succeeds"), true)
+        match (goal.finding, &self.written) {
+            (Finding::FailedWriteRead, None) => {
+                return outcome(phrase!("the write has no response yet"), NoCure);
             }
-            (Verdict::FailedWriteRead, _) => outcome(phrase!("the write fails too"), false),
-            _ if has_write_failed == Some(true) => failure(phrase!("the write fails, and says so")),
-            (_, Answer::Failed(_)) => failure(phrase!("the request fails")),
-            (Verdict::Failed, _) => outcome(phrase!("it succeeds in {took}", took), true),
-            (Verdict::Slow, _) => {
-                outcome(phrase!("it takes {took}", took), 2 * took.0 < goal.took.0)
+            (Finding::FailedWriteRead, Some(it)) if has_failed(it) => {
+                return outcome(phrase!("the write fails too"), NoCure);
             }
-            (_, Answer::Written { stamp }) => {
-                let replicas = self.world.replicas(&goal.key);
-                let is_kept =
-                    replicas.iter().flat_map(|it| &it.held).all(|it| it.stamp() <= *stamp);
-                outcome(
-                    if is_kept {
-                        phrase!("the write wins")
-                    } else {
-                        phrase!("the write is still lost")
-                    },
-                    is_kept,
-                )
+            (_, Some(it)) if has_failed(it) => {
+                return outcome(phrase!("the write fails, and says so"), Failure);
             }
-            (_, Answer::Page(_)) => {
-                let is_other = value != found(&goal.answer);
-                outcome(
-                    if is_other {
-                        phrase!("it returns the change")
-                    } else {
-                        phrase!("it returns the same items")
-                    },
-                    is_other,
-                )
+            (_, Some(Answer::ConditionFailed { .. } | Answer::Rejected { .. })) => {
+                return outcome(phrase!("the write is refused"), NoCure);
             }
-            _ => {
-                let is_fresh = match &goal.write {
-                    Some((_, written)) if *written == [None] => value.is_empty(),
-                    Some((_, written)) if !written.is_empty() => {
-                        written.iter().all(|it| value.contains(it))
-                    }
-                    _ => value != found(&goal.answer),
-                };
-                let sentence = if value.is_empty() {
-                    phrase!("it finds no item")
-                } else {
-                    phrase!("it reads {value}", value)
-                };
-                outcome(sentence, is_fresh)
+            (Finding::FailedWriteRead, _) => return outcome(phrase!("the write succeeds"), Cure),
+            _ => {}
+        }
+        match (goal.finding, answer) {
+            (Finding::Failed, answer) if has_failed(answer) => {
+                outcome(phrase!("it fails too"), NoCure)
             }
+            (_, answer) if has_failed(answer) => outcome(phrase!("the request fails"), Failure),
+            (_, Answer::ConditionFailed { .. } | Answer::Rejected { .. }) => outcome(
+                phrase!("the condition fails"),
+                cure_if(is_fresh && goal.finding != Finding::Failed),
+            ),
+            (_, Answer::Written { .. }) if matches!(verdict, Verdict::Outranked { .. }) => {
+                outcome(phrase!("the write succeeds, but is lost"), NoCure)
+            }
+            (Finding::Failed | Finding::Slow, _) if !is_fresh => {
+                outcome(phrase!("it succeeds, but with an old version ({value})", value), NoCure)
+            }
+            (Finding::Slow, _) => {
+                outcome(phrase!("it takes {took}", took), cure_if(2 * took.0 < goal.took.0))
+            }
+            (Finding::LostWrite, Answer::Written { .. }) => {
+                outcome(phrase!("the write wins"), cure_if(is_fresh))
+            }
+            (Finding::Failed, _) | (_, Answer::Written { .. } | Answer::Changed { .. }) => {
+                outcome(phrase!("it succeeds in {took}", took), cure_if(is_fresh))
+            }
+            _ if value.is_empty() => outcome(phrase!("it finds no item"), cure_if(is_fresh)),
+            _ => outcome(phrase!("it reads {value}", value), cure_if(is_fresh)),
         }
     }
 }

@@ -1,59 +1,84 @@
 //! A success: its votes, where its time went, and whether the settings promise it.
 
 use super::cause::{Cause, setting};
-use super::course::{Course, Poll};
+use super::course::Course;
+use super::finding::Finding;
 use super::inquiry::{Change, Inquiry};
-use super::missed::is_consistent;
 use super::past::Write;
 use super::phrase::phrase;
-use ringscope_engine::protocol::{Answer, QuorumMode};
+use crate::account::{Quorum, Setting};
+use ringscope_engine::protocol::{Action, Answer};
+use ringscope_engine::sim::{Lookup, Verdict};
+use ringscope_engine::storage::ItemKey;
 
 impl Inquiry<'_, '_> {
-    /// `returned` is the write that a read has returned. Returns whether the request was slow.
-    pub fn succeeded(&mut self, course: &Course, returned: Option<&Write>) -> bool {
-        match (&course.poll, course.answer) {
-            (_, Answer::Transacted(_)) => {
-                let sentence = phrase!("The transaction could do its step on each of its items.");
-                self.step(course.ended, course.client(), sentence)
-                    .because([Cause::Request(course.request)]);
-                self.rule("transactions", phrase!("A transaction writes all its items, or none."));
-                return false;
-            }
-            (Some(poll), _) if course.is_write() => {
-                let (nodes, needed, n) = (poll.counted.clone(), poll.needed, poll.replicas.len());
-                let sentence = match poll.is_round || self.has_leaders() {
-                    true => phrase!(
-                        "The write waited for a majority: {needed} of {n} replicas.",
-                        needed,
-                        n
-                    ),
-                    false => phrase!(
-                        "The write waited for {w} of {n} replicas (W = {w}).",
-                        w = needed,
-                        n
-                    ),
-                };
-                self.step(course.ended, course.client(), sentence)
-                    .and(phrase!("Acknowledged by {nodes}.", nodes));
-            }
-            _ => self.responses(course),
+    /// `returned` is the write that a read has returned.
+    pub fn succeeded(&mut self, course: &Course, returned: Option<&Write>) -> Finding {
+        if let Answer::Transacted(_) = course.answer {
+            let sentence = phrase!("The transaction could do its step on each of its items.");
+            self.step(course.ended, course.client(), sentence)
+                .because([Cause::Request(course.request)]);
+            self.rule("transactions", phrase!("A transaction writes all its items, or none."));
+            return Finding::Success;
         }
-        let is_slow = self.slowest_legs(course, false);
-        let Some(poll) = &course.poll else {
-            self.steps[0].because([Cause::Request(course.request)]);
-            return is_slow;
+        match course.is_write() {
+            true => self.votes_of_write(course),
+            false => self.responses(course),
+        }
+        let quorum = course.account.setting(&self.past.config_at(course.began));
+        let cause = match quorum {
+            _ if self.has_leaders() && course.is_write() => setting("replication", "leader"),
+            _ if course.is_consistent() => setting("consistent", true),
+            Some(quorum) => quorum.into(),
+            None if course.is_write() => Cause::Request(course.request),
+            None => setting("consistent", false),
         };
-        poll.missing().for_each(|replica| self.missing_vote(course, poll, replica, true));
+        self.steps[0].because([cause]);
+        let is_slow = self.slowest_legs(course);
+        self.late_votes(course);
         if is_slow {
-            self.slowed(course, poll);
-        } else {
-            self.origin_of(returned);
+            self.slowed(course, quorum);
+            return Finding::Slow;
         }
-        self.promise(course, poll);
-        is_slow
+        self.origin_of(returned);
+        match course.is_write() {
+            true => self.rule_of_write(course),
+            false => self.rule_of_read(course),
+        }
+        Finding::Success
     }
 
-    fn slowed(&mut self, course: &Course, poll: &Poll) {
+    fn votes_of_write(&mut self, course: &Course) {
+        let (account, n) = (&course.account, self.past.world.config().n);
+        let (needed, moving) = (account.needed, account.both_lists);
+        let n = if self.has_leaders() {
+            account.ballots.len() as u8
+        } else {
+            course.sent.overrides.n.unwrap_or(n)
+        };
+        let sentence = match account.quorum() {
+            Quorum::Majority if needed == n / 2 + 1 => {
+                phrase!("The write waited for a majority: {needed} of {n} replicas.", needed, n)
+            }
+            Quorum::Majority => phrase!(
+                "The write took a round of consensus, and waited for {needed} of {n} replicas.",
+                needed,
+                n
+            ),
+            _ => phrase!("The write waited for {w} of {n} replicas (W = {w}).", w = needed, n),
+        };
+        let step = self.step(course.ended, course.client(), sentence);
+        if let Some(swap) = moving {
+            step.and(phrase!(
+                "The token range was moving from {leaves} to {joins}, so it needed as many of the old and of the new replicas.",
+                leaves = swap.leaves,
+                joins = swap.joins
+            ));
+        }
+        step.and(phrase!("Acknowledged by {nodes}.", nodes = account.voters()));
+    }
+
+    fn slowed(&mut self, course: &Course, quorum: Option<Setting>) {
         if self.has_leaders() {
             return self.rule(
                 "leader-write",
@@ -62,117 +87,102 @@ impl Inquiry<'_, '_> {
                 ),
             );
         }
-        if poll.needed > 1 && !poll.is_round {
-            let fewer = Some(poll.needed - 1);
-            let (r, w) = if course.is_write() { (None, fewer) } else { (fewer, None) };
-            self.ideas.push(Change::Quorums { r, w });
-        }
+        self.ideas.extend(match (course.account.quorum(), quorum) {
+            (Quorum::Read, Some(Setting::R(r @ 2..))) => {
+                Some(Change::Quorums { r: Some(r - 1), w: None })
+            }
+            (Quorum::Write, Some(Setting::W(w @ 2..))) => {
+                Some(Change::Quorums { r: None, w: Some(w - 1) })
+            }
+            _ => None,
+        });
         self.rule(
             "slowest-replica",
             phrase!("A request is as slow as the last vote that it needs."),
         );
     }
 
-    /// Blames the quorum, and says whether it promises the result.
-    fn promise(&mut self, course: &Course, poll: &Poll) {
-        let config = self.past.config_at(course.began);
-        let is_agreed = poll.is_round || is_consistent(course);
-        let (cause, lesson, sentence) = match (self.has_leaders(), course.is_write()) {
-            (true, true) => (
-                setting("replication", "leader"),
-                "leader-write",
-                phrase!("A majority has the write, so every later leader has it too."),
-            ),
-            (true, false) if !is_agreed => (
-                setting("consistent", false),
-                "leader-write",
-                phrase!(
-                    "The settings do not promise a fresh result: a follower can be behind its leader."
-                ),
-            ),
-            (_, false) if is_agreed => (
-                setting("consistent", is_consistent(course)),
-                "18-not-linearizable",
-                phrase!(
-                    "The settings promise this result: the read returns the latest acknowledged write."
-                ),
-            ),
-            (_, is_write) if is_write && is_agreed => (
-                Cause::Request(course.request),
-                "16-consensus",
-                phrase!(
-                    "A majority has agreed on this version, so no other write has come in between."
-                ),
-            ),
-            (_, is_write) => {
-                let is_page = matches!(course.answer, Answer::Page(_));
-                let (r, w, n) = match is_write {
-                    true => (config.r, poll.needed, config.n),
-                    false if is_page => {
-                        (course.sent.overrides.r.unwrap_or(config.r), config.w, config.n)
-                    }
-                    false => {
-                        (poll.needed, self.last_write_quorum(course).unwrap_or(config.w), config.n)
-                    }
-                };
-                let (cause, sum) =
-                    (if is_write { setting("w", w) } else { setting("r", r) }, r + w);
-                match config.modes.quorum {
-                    _ if course.sent.key.is_entry() => (
-                        cause,
-                        "14-indexes-lag",
-                        phrase!(
-                            "The settings do not promise a fresh result: an index follows its \
-                             table in the background."
-                        ),
-                    ),
-                    _ if sum <= n && is_write => (
-                        cause,
-                        "04-overlap",
-                        phrase!(
-                            "R + W = {sum} is not more than N = {n}, so a read can miss a write.",
-                            sum,
-                            n
-                        ),
-                    ),
-                    _ if sum <= n => (
-                        cause,
-                        "04-overlap",
-                        phrase!(
-                            "This read could have been stale: R + W = {sum} is not more than N = {n}.",
-                            sum,
-                            n
-                        ),
-                    ),
-                    QuorumMode::Sloppy => (
-                        cause,
-                        "06-sloppy-quorum",
-                        phrase!(
-                            "A sloppy quorum counts other nodes than the replicas, so R + W > N \
-                             promises no overlap."
-                        ),
-                    ),
-                    QuorumMode::Strict => (
-                        cause,
-                        "04-overlap",
-                        phrase!(
-                            "R + W = {sum} is more than N = {n}, so every read quorum overlaps \
-                             every write quorum.",
-                            sum,
-                            n
-                        ),
-                    ),
-                }
-            }
-        };
-        self.steps[0].because([cause]);
-        self.rule(lesson, sentence);
+    /// Whether the table of a request has other regions, whose copies follow in the background.
+    fn is_global(&mut self, course: &Course) -> bool {
+        let is_global = self.past.world.global_table(course.sent.key.table()).is_some();
+        if is_global {
+            self.rule("19-global-tables", phrase!("Each region answers from its own copy, and gets the writes of the others later."));
+        }
+        is_global
     }
 
-    /// Returns the votes that the last acknowledged write of a read's item needed.
-    fn last_write_quorum(&self, read: &Course) -> Option<u8> {
-        let writes = self.past.writes(read.began, |it| *it == read.sent.key);
-        let last = writes.iter().rfind(|it| it.acknowledged(read.began).is_some())?;
-        Some(self.past.course(last.request)?.poll?.needed)
+    fn rule_of_write(&mut self, course: &Course) {
+        let guarantees = self.past.guarantees_at(course.ended);
+        let (r, w) = (guarantees.config.r, self.w_of(Some(course), course));
+        match course.account.quorum() {
+            _ if self.has_leaders() => {
+                self.rule(
+                    "leader-write",
+                    phrase!("A majority has the write, so every later leader has it too."),
+                );
+            }
+            Quorum::Majority => self.rule(
+                "16-consensus",
+                phrase!("Consensus needs the votes of a majority of the replicas."),
+            ),
+            _ if self.is_global(course) => {}
+            _ => match guarantees.finds(Lookup::Get(r), w) {
+                Ok(()) => self.rule_of_overlap(r + w),
+                Err(gap) => self.rule_of_gap(gap),
+            },
+        }
+    }
+
+    fn rule_of_read(&mut self, course: &Course) {
+        if course.account.verdict == Verdict::Unknown {
+            self.steps[0].and(phrase!("Ringscope cannot tell whether this result lacks a write."));
+        }
+        if course.sent.key.is_entry() {
+            return self.rule(
+                "14-indexes-lag",
+                phrase!("A global secondary index follows its table in the background."),
+            );
+        }
+        if self.is_global(course) {
+            return;
+        }
+        // Each item of a page has its own last write, and the weakest one decides.
+        let is_read = |it: &ItemKey| match &course.sent.action {
+            Action::Page(page) => *it.table() == page.source,
+            _ => *it == course.sent.key,
+        };
+        let writes = self.past.writes(course.began, is_read);
+        let acknowledged = writes.iter().filter(|it| it.acknowledged(course.began).is_some());
+        let w =
+            |it: &&Write| it.sent.overrides.w.unwrap_or_else(|| self.past.config_at(it.began).w);
+        let write = match course.account.page() {
+            Some(_) => acknowledged.rev().take(LATEST).min_by_key(w),
+            None => acknowledged.max_by_key(|it| it.acknowledged(course.began)),
+        };
+        let write = write.and_then(|it| self.past.course(it.request));
+        match (self.promises(course, write.as_ref()), course.account.quorum()) {
+            (Err(gap), _) => self.rule_of_gap(gap),
+            _ if course.account.verdict == Verdict::Unknown => {}
+            (Ok(()), Quorum::Read) => {
+                self.rule_of_overlap(course.reading().needed + self.w_of(write.as_ref(), course))
+            }
+            (Ok(()), _) => self.rule(
+                "18-not-linearizable",
+                phrase!("The settings promise that this read is not stale."),
+            ),
+        }
+    }
+
+    fn rule_of_overlap(&mut self, sum: u8) {
+        let n = self.past.world.config().n;
+        let sentence = phrase!(
+            "R + W = {sum} is more than N = {n}, so every read quorum overlaps every write quorum.",
+            sum,
+            n
+        );
+        self.rule("04-overlap", sentence);
     }
 }
+
+/// The number of writes among which that with the lowest W is searched.
+const LATEST: usize = 500;

@@ -45,8 +45,11 @@ impl Explanation {
         if !self.what_ifs.is_empty() {
             text += "What if:\n";
         }
+        let mut has_cure = false;
         for row in &self.what_ifs {
-            let Some(outcome) = row.replay(history).map(|it| it.finish()) else { continue };
+            let replay = row.replay(history).filter(|_| !(row.is_last_resort && has_cure));
+            let Some(outcome) = replay.map(|it| it.finish()) else { continue };
+            has_cure |= outcome.effect == Effect::Cure;
             let luck = if outcome.effect == Effect::Luck { ", but only by chance" } else { "" };
             let _ = writeln!(text, "  {}: {}{luck}", words(&row.title), words(&outcome.sentence));
         }

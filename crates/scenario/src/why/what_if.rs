@@ -4,16 +4,15 @@ use std::sync::Arc;
 
 use super::cause::Cause;
 use super::course::Course;
-use super::finding::Verdict;
+use super::finding::Finding;
 use super::inquiry::{Change, Inquiry};
-use super::interventions::{Instant, Intervention};
-use super::past::{Past, Write};
 use super::phrase::{Phrase, add_new, phrase};
-use super::replay::{Goal, MOST_STEPS, Replay};
+use super::replay::{Goal, MOST_STEPS, OtherWrite, Replay};
+use crate::account::Instant;
 use ringscope_engine::base::{Duration, RequestId, Result};
 use ringscope_engine::global::RegionFault;
-use ringscope_engine::protocol::{Action, ClientRequest, Modes};
-use ringscope_engine::sim::{Command, LinkFault, Skew};
+use ringscope_engine::protocol::{Action, ClientRequest, Freshness, Modes, PageRequest};
+use ringscope_engine::sim::{Command, GivenCommand, LinkFault, Skew};
 use ringscope_engine::travel::{Branch, History, Rerun};
 
 /// The most rows, and the most of them that leave a fault out while a setting could be tried.
@@ -24,36 +23,39 @@ const FAULT_ROWS: usize = 2;
 #[derive(Clone, Debug, PartialEq)]
 pub struct WhatIf {
     pub title: Phrase,
+    /// Whether it is shown only if none of the rows before it is a cure.
+    pub is_last_resort: bool,
     rerun: Rerun,
     goal: Goal,
 }
 
 impl Inquiry<'_, '_> {
-    /// Returns the rows for a request. `write` is the write that its result is about.
-    pub fn what_ifs(
-        &self,
-        branch: &Branch,
-        course: &Course,
-        verdict: Verdict,
-        write: Option<&Write>,
-    ) -> Vec<WhatIf> {
+    /// Returns the rows for a request.
+    pub fn what_ifs(&self, branch: &Branch, course: &Course, finding: Finding) -> Vec<WhatIf> {
         let Some(command) = command_at(branch, course.began) else { return Vec::new() };
-        let goal = Goal {
-            verdict,
-            key: course.sent.key.clone(),
-            answer: course.answer.clone(),
-            took: course.took(),
-            command,
-            write: write.and_then(|it| Some((command_at(branch, it.began)?, it.content()))),
-        };
-        let has_ended = write.is_some_and(|it| it.answer.is_some_and(|it| it.1 < course.began));
+        let write = self.write.as_ref().map(|it| OtherWrite {
+            command: command_at(branch, it.began),
+            request: it.request,
+            answer: it.answer.map(|(answer, _)| answer.clone()),
+        });
+        let goal = Goal { finding, took: course.took(), command, write };
+        let has_ended = self
+            .write
+            .as_ref()
+            .is_some_and(|it| it.answer.is_some_and(|(_, ended)| ended < course.began));
         let rows = Rows { branch, course, goal, has_ended };
         let mut changed: Vec<WhatIf> =
             self.ideas.iter().filter_map(|it| self.with(&rows, it)).collect();
         changed.dedup();
-        let mut without = rows.without(&self.blamed());
-        without.truncate(if changed.is_empty() { ROWS } else { FAULT_ROWS });
-        without.into_iter().chain(changed).take(ROWS).collect()
+        let faults = rows.faults(&self.blamed());
+        let singly =
+            faults.iter().filter_map(|(title, numbers)| rows.without(title.clone(), numbers));
+        let singly = singly.take(if changed.is_empty() { ROWS } else { FAULT_ROWS });
+        let all = Vec::from_iter(faults.iter().flat_map(|(_, numbers)| numbers.iter().copied()));
+        let together = rows.without(phrase!("None of these faults had happened"), &all);
+        let together =
+            together.filter(|_| faults.len() > 1).map(|it| WhatIf { is_last_resort: true, ..it });
+        singly.chain(changed).take(ROWS).chain(together).collect()
     }
 
     fn with(&self, rows: &Rows, change: &Change) -> Option<WhatIf> {
@@ -85,7 +87,7 @@ impl Inquiry<'_, '_> {
     }
 
     /// Returns each command that a step blames, once.
-    fn blamed(&self) -> Vec<&Intervention> {
+    fn blamed(&self) -> Vec<&GivenCommand> {
         let mut all = Vec::new();
         for cause in self.steps.iter().flat_map(|it| &it.causes) {
             if let Cause::Command(it) = cause {
@@ -107,7 +109,7 @@ struct Rows<'a> {
 
 impl Rows<'_> {
     fn write(&self) -> Option<usize> {
-        self.goal.write.as_ref().map(|it| it.0)
+        self.goal.write.as_ref()?.command
     }
 
     /// `change` returns the commands in the place of each one from number `first` on.
@@ -125,11 +127,12 @@ impl Rows<'_> {
             change,
         )?;
         let rerun = rerun.after(self.write().filter(|_| self.has_ended));
-        Some(WhatIf { title, rerun, goal: self.goal.clone() })
+        Some(WhatIf { title, is_last_resort: false, rerun, goal: self.goal.clone() })
     }
 
-    /// Commands with the same title, such as two settings of one clock, are left out together.
-    fn without(&self, faults: &[&Intervention]) -> Vec<WhatIf> {
+    /// Returns the title of each row without a fault, and the numbers of its commands. Commands with the
+    /// same title, such as two settings of one clock, are left out together.
+    fn faults(&self, faults: &[&GivenCommand]) -> Vec<(Phrase, Vec<usize>)> {
         let mut groups: Vec<(Phrase, Vec<usize>)> = Vec::new();
         for (number, title) in
             faults.iter().filter_map(|it| number_of(self.branch, it).zip(undone(&it.command)))
@@ -139,20 +142,24 @@ impl Rows<'_> {
                 None => groups.push((title, vec![number])),
             }
         }
-        let rows = groups.into_iter().filter_map(|(title, numbers)| {
-            self.row(title, *numbers.iter().min()?, &|at, it| left_out(it, numbers.contains(&at)))
-        });
-        rows.collect()
+        groups
+    }
+
+    fn without(&self, title: Phrase, numbers: &[usize]) -> Option<WhatIf> {
+        self.row(title, *numbers.iter().min()?, &|at, it| match numbers.contains(&at) {
+            true => ending(&it).into_iter().collect(),
+            false => vec![it],
+        })
     }
 
     fn with_quorums(&self, r: Option<u8>, w: Option<u8>) -> Option<WhatIf> {
         let command = self.goal.command;
-        let writer =
-            self.write().or(self.course.is_write().then_some(command)).filter(|_| w.is_some());
+        let writer = if self.goal.write.is_some() { self.write() } else { Some(command) };
+        let writer = writer.filter(|_| w.is_some());
         let title = match (r, w) {
             (Some(r), Some(w)) => writer.map(|_| phrase!("R = {r} and W = {w}", r, w))?,
             (Some(r), None) => phrase!("R = {r}", r),
-            (None, w) => phrase!("W = {w}", w = w?),
+            (None, w) => writer.and(w).map(|w| phrase!("W = {w}", w))?,
         };
         self.row(title, writer.unwrap_or(command), &|at, it| {
             vec![with_request(it, |it| {
@@ -166,11 +173,23 @@ impl Rows<'_> {
     }
 
     fn with_consistency(&self) -> Option<WhatIf> {
-        let command = (self.course.sent.action == Action::Get).then_some(self.goal.command)?;
+        let (command, sent) = (self.goal.command, self.course.sent);
+        let action = match &sent.action {
+            Action::Get if sent.overrides.r.is_none() => Action::GetConsistent,
+            Action::Page(page)
+                if page.freshness == Freshness::Eventual && page.search().is_none() =>
+            {
+                Action::Page(Arc::new(PageRequest {
+                    freshness: Freshness::Consistent,
+                    ..(**page).clone()
+                }))
+            }
+            _ => return None,
+        };
         self.row(phrase!("The read were strongly consistent"), command, &|at, it| match at
             == command
         {
-            true => vec![with_request(it, |it| it.action = Action::GetConsistent)],
+            true => vec![with_request(it, |it| it.action = action.clone())],
             false => vec![it],
         })
     }
@@ -181,30 +200,15 @@ fn command_at(branch: &Branch, instant: Instant) -> Option<usize> {
     branch.run().logged().binary_search_by_key(&instant.event, |it| it.after).ok()
 }
 
-/// Returns the number of an intervention's command, or of the one that has scheduled it.
-fn number_of(branch: &Branch, fault: &Intervention) -> Option<usize> {
-    let steps = branch.run().logged().iter().enumerate().filter(|it| !it.1.is_request());
-    let mut earlier = steps.filter(|(_, step)| step.after <= fault.began.event);
+/// Returns the number of a command, or of the one that has scheduled it.
+fn number_of(branch: &Branch, fault: &GivenCommand) -> Option<usize> {
+    let (event, steps) = (fault.event?, branch.run().logged().iter().enumerate());
+    let mut earlier = steps.filter(|(_, step)| !step.is_request() && step.after <= event);
     let found = earlier.rfind(|(_, step)| match step.command() {
-        Command::Schedule { at, command } => (at, &*command) == (fault.began.at, &fault.command),
-        command => step.after == fault.began.event && command == fault.command,
+        Command::Schedule { at, command } => (at, &*command) == (fault.at, &fault.command),
+        command => step.after == event && command == fault.command,
     });
-    found.map(|it| it.0)
-}
-
-/// Returns the run with some faults left out, up to the response to a request.
-pub fn without(history: &History, request: RequestId, faults: &[&Intervention]) -> Option<Rerun> {
-    let (branch, course) = (history.branch(), Past::of(history).course(request)?);
-    let numbers: Vec<usize> = faults.iter().filter_map(|it| number_of(branch, it)).collect();
-    let command = command_at(branch, course.began)?;
-    let first = numbers.iter().copied().fold(command, usize::min);
-    Rerun::new(branch, [first, command], course.ended.event, &|at, it| {
-        left_out(it, numbers.contains(&at))
-    })
-}
-
-fn left_out(command: Command, is_left_out: bool) -> Vec<Command> {
-    if is_left_out { ending(&command).into_iter().collect() } else { vec![command] }
+    found.map(|(number, _)| number)
 }
 
 /// Returns the command that stands for a fault which is left out: one that ends the fault which it

@@ -1,6 +1,6 @@
 use ringscope_engine::travel::Keep;
 use ringscope_scenario::Session;
-use ringscope_scenario::why::{Cause, Effect, Explanation, Verdict, explain, legs};
+use ringscope_scenario::why::{Cause, Effect, Explanation, Finding, explain, legs};
 
 use super::run;
 
@@ -29,9 +29,9 @@ fn effects(session: &Session) -> Vec<Effect> {
     explained(session).what_ifs.iter().map(|it| replay(it).unwrap().finish().effect).collect()
 }
 
-/// Checks the verdict, and that exactly these commands are blamed.
+/// Checks the finding, and that exactly these commands are blamed.
 #[track_caller]
-fn check(settings: &str, script: &str, verdict: Verdict, commands: &[&str]) {
+fn check(settings: &str, script: &str, finding: Finding, commands: &[&str]) {
     let mut session = played(settings, script);
     let (explanation, text) = (explained(&session), run(&mut session, "why").unwrap());
     println!("{script}\n{text}");
@@ -40,14 +40,14 @@ fn check(settings: &str, script: &str, verdict: Verdict, commands: &[&str]) {
         causes.filter(|it| matches!(it, Cause::Command(_))).filter_map(Cause::typed).collect();
     blamed.sort();
     blamed.dedup();
-    assert_eq!(explanation.verdict, verdict, "{text}");
+    assert_eq!(explanation.finding, finding, "{text}");
     assert_eq!(blamed, commands, "{text}");
     assert!(explanation.steps.len() <= 6, "{text}");
 }
 
 #[test]
 fn a_stale_read_names_the_faults_in_the_way_of_the_write_and_no_others() {
-    use Verdict::Stale;
+    use Finding::Stale;
     let isolated = "pause A; run 100ms; resume A; run 4s; split B; PUT via=B; run 2s; heal; get Gates 14 via=C";
     check("r=1 w=1 network=ideal", isolated, Stale, &["split B"]);
     let two_walls =
@@ -68,7 +68,7 @@ fn a_stale_read_names_the_faults_in_the_way_of_the_write_and_no_others() {
 
 #[test]
 fn a_failure_names_each_vote_that_did_not_come() {
-    use Verdict::Failed;
+    use Finding::Failed;
     check(
         "network=ideal",
         "clock A skew=5s; crash C; pause D; PUT via=B",
@@ -100,60 +100,60 @@ fn a_failure_names_each_vote_that_did_not_come() {
 fn other_surprises_have_their_causes() {
     let skewed =
         r#"clock B skew=60s; put Gates 14 '{"gate":19}' via=B; run; crash A; run 1s; PUT via=C"#;
-    check("network=ideal", skewed, Verdict::LostWrite, &["clock B skew=60s"]);
+    check("network=ideal", skewed, Finding::LostWrite, &["clock B skew=60s"]);
     check(
         "network=ideal",
         &format!("{skewed}; run; get Gates 14 via=D"),
-        Verdict::LostWrite,
+        Finding::LostWrite,
         &["clock B skew=60s"],
     );
     let failed = "slow A 2ms; crash C D; PUT via=B; restart C D; get Gates 14 via=C";
     check(
         "r=3 handoff=off network=ideal",
         failed,
-        Verdict::FailedWriteRead,
+        Finding::FailedWriteRead,
         &["crash C", "crash D"],
     );
     let zombie = "pause A; run 50ms; resume A; crash D; delete Gates 14 via=B; run 60s; restart D; run 60s; get Gates 14 via=C";
     check(
         "collection=grace grace=10s handoff=off network=ideal",
         zombie,
-        Verdict::Resurrected,
+        Finding::Resurrected,
         &["crash D"],
     );
     check(
         "r=3 network=ideal",
         "slow A 400ms; slow D 600ms; get Gates 14 via=B",
-        Verdict::Slow,
+        Finding::Slow,
         &["slow D 600ms"],
     );
     check(
         "network=ideal",
         "slow C 30ms; slow D 20ms; PUT via=B",
-        Verdict::Slow,
+        Finding::Slow,
         &["slow C 30ms", "slow D 20ms"],
     );
-    check("network=ideal", "crash D; get Gates 14 via=B", Verdict::Success, &["crash D"]);
-    check("network=ideal", "client2: PUT; PUT if=absent", Verdict::Refused, &[]);
-    check("network=ideal", "delete Gates 14; run 5m; get Gates 14", Verdict::NotFound, &[]);
+    check("network=ideal", "crash D; get Gates 14 via=B", Finding::Success, &["crash D"]);
+    check("network=ideal", "client2: PUT; PUT if=absent", Finding::Refused, &[]);
+    check("network=ideal", "delete Gates 14; run 5m; get Gates 14", Finding::NotFound, &[]);
     let expired =
         r#"expire Gates until; put Gates 14 '{"until":1767225602}'; run 1m; get Gates 14"#;
-    check("network=ideal", expired, Verdict::NotFound, &[]);
+    check("network=ideal", expired, Finding::NotFound, &[]);
     let carts = r#"table Carts id resolve=siblings; put Carts a '{"milk":1}'; client2: put Carts a '{"eggs":1}'; get Carts a"#;
-    check("network=ideal", carts, Verdict::Siblings, &[]);
+    check("network=ideal", carts, Finding::Siblings, &[]);
 }
 
 #[test]
 fn a_copy_that_follows_in_the_background_names_what_holds_it_up() {
     let index = "index Gates by-gate 'gate:N'; run 5s; split B; PUT via=B w=1; query Gates 'gate = 16' index=by-gate";
-    check("network=ideal", index, Verdict::Stale, &["split B"]);
+    check("network=ideal", index, Finding::Stale, &["split B"]);
     let regions = "replicate Gates us-east-1 eu-west-1; run 5s; isolate eu-west-1; PUT; run 1s; eu-west-1: get Gates 14";
-    check("network=ideal", regions, Verdict::Stale, &["isolate eu-west-1"]);
+    check("network=ideal", regions, Finding::Stale, &["isolate eu-west-1"]);
     let follower = "split C; PUT via=A; get Gates 14 via=C";
     check(
         "replication=leader nodes=3 partitions=1 network=ideal",
         follower,
-        Verdict::Stale,
+        Finding::Stale,
         &["split C"],
     );
 }
@@ -165,8 +165,8 @@ fn traffic_is_explained_by_one_of_its_failures_and_has_no_replays() {
         let (explanation, text) = (explained(&session), run(&mut session, "why").unwrap());
         println!("{text}");
         assert_eq!(
-            (explanation.verdict, explanation.what_ifs.len()),
-            (Verdict::Failed, 0),
+            (explanation.finding, explanation.what_ifs.len()),
+            (Finding::Failed, 0),
             "{text}"
         );
         assert!(text.contains("capacity=100") && text.contains("rate=900"), "{text}");
@@ -219,10 +219,10 @@ fn a_row_opens_as_a_branch_with_the_same_result() {
     let row = explained(&session).what_ifs.remove(0);
     let history = session.history_mut().unwrap();
     let request = row.open(history).unwrap();
-    assert_eq!(explain(history, request).unwrap().verdict, Verdict::Success);
+    assert_eq!(explain(history, request).unwrap().finding, Finding::Success);
     assert_eq!((history.branches().len(), history.branch().lines().count()), (2, 4));
     run(&mut session, "branch main; goto end").unwrap();
-    assert_eq!(explained(&session).verdict, Verdict::Stale);
+    assert_eq!(explained(&session).finding, Finding::Stale);
 }
 
 #[test]
@@ -234,8 +234,8 @@ fn an_explanation_ends_where_the_kept_events_do() {
     run(&mut session, &script).unwrap();
     let explanation = explained(&session);
     assert_eq!(
-        (explanation.verdict, &explanation.steps[0].causes[..]),
-        (Verdict::Stale, &[Cause::Forgotten][..])
+        (explanation.finding, &explanation.steps[0].causes[..]),
+        (Finding::Stale, &[Cause::NotFound][..])
     );
     assert!(run(&mut session, "why 0").unwrap_err().contains("not among the events that are kept"));
 }

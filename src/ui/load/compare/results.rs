@@ -106,7 +106,7 @@ type Figure = (&'static str, &'static str, fn(&Compared) -> (String, &'static st
 const STALE: &str = "warning";
 const FAILED: &str = "failed";
 
-const FIGURES: [Figure; 11] = [
+const FIGURES: [Figure; 12] = [
     (later!("Read latency p50"), "", |it| (latency(&it.results.reads, 500), "")),
     (later!("Read latency p99"), "", |it| (latency(&it.results.reads, 990), "")),
     (later!("Write latency p50"), "", |it| (latency(&it.results.writes, 500), "")),
@@ -115,6 +115,11 @@ const FIGURES: [Figure; 11] = [
         later!("Stale reads"),
         later!("Reads that miss a write which was acknowledged before"),
         |it| share(it.results.stale, it.results.reads.latency.total(), STALE),
+    ),
+    (
+        later!("Lost writes"),
+        later!("Acknowledged writes that an earlier write has beaten, or whose copies are gone"),
+        |it| share(it.results.lost_writes, it.results.writes.latency.total(), FAILED),
     ),
     (
         later!("Failed requests"),

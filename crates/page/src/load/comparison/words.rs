@@ -7,6 +7,22 @@ use ringscope_lab::compare::{Compared, Operation, Remark, factor, one_in, percen
 pub fn sentence(remark: &Remark, compared: &[Compared]) -> String {
     let name = |at: usize| &compared[at].name;
     match *remark {
+        Remark::Lost { which, share, without } => {
+            let (which, share) = (name(which), percent(share));
+            match without.map(name) {
+                None => text!(
+                    "{share}% of the acknowledged writes are lost with {which}.",
+                    share,
+                    which
+                ),
+                Some(without) => text!(
+                    "{share}% of the acknowledged writes are lost with {which}, none with {without}.",
+                    share,
+                    which,
+                    without
+                ),
+            }
+        }
         Remark::Faster { operation, fast, slow, times, others } => {
             let (fast, slow, times) = (name(fast), name(slow), factor(times));
             let is_faster = others.map(|others| others > 1.0);
@@ -126,6 +142,7 @@ mod tests {
                 share,
                 fresh: other,
             }));
+            remarks.push(Remark::Lost { which: 0, share: 0.17, without: other });
             remarks.push(Remark::Failed { which: 0, share: 0.0004, without: other });
         }
         for remark in remarks {

@@ -9,7 +9,7 @@ mod nodes;
 use super::Frame;
 use super::offer::{Offer, new_table, running_replicas, via};
 use crate::drawing::picture::{Ink, Picture, Sheet};
-use crate::item::{keep_last, keys_of, newest, stale_entry};
+use crate::item::{keep_last, keys_of, newest};
 use crate::ring::rows;
 use crate::session::{Journal, PageSession};
 use crate::text;
@@ -241,8 +241,7 @@ pub fn draw<'a>(session: &'a PageSession, frame: &'a Frame) -> Picture {
         );
     };
     let mut sheet = Sheet::new(frame.size, &[text!("Entry"), text!("Item"), text!("State")]);
-    let stale = story.and_then(|it| stale_entry(world, it));
-    nodes::answer(&mut sheet, &index, stale.is_some());
+    nodes::answer(&mut sheet, &index, story.is_some_and(|it| it.is_stale()));
     // A read of the table itself leaves the room to the items, unless the index has something to show.
     let is_unused = index.read.is_some_and(|it| it.0.source == index.table.name);
     let is_idle = is_unused && index.queued().next().is_none();

@@ -6,7 +6,7 @@ use crate::story::{Arrow, Story};
 use ringscope_engine::base::{EventSeq, VirtualTime, heap_sort};
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::travel::Moment;
-use ringscope_scenario::why;
+use ringscope_scenario::account;
 
 /// The room below the arrival of a message, and below a change of a copy, in pixels.
 const STEP: f64 = 7.0;
@@ -26,8 +26,8 @@ const COMPRESSION: f64 = 2.5;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Instant(VirtualTime, EventSeq);
 
-impl From<why::Instant> for Instant {
-    fn from(instant: why::Instant) -> Self {
+impl From<account::Instant> for Instant {
+    fn from(instant: account::Instant) -> Self {
         Self(instant.at, instant.event)
     }
 }
@@ -51,7 +51,7 @@ impl Instant {
 
     /// The ends of a message of a request.
     pub fn of_arrow(story: &Story, arrow: &Arrow) -> [Self; 2] {
-        [arrow.sent_at, arrow.arrives_at].map(|time| Self::at(time).max(Self::of_start(story)))
+        [arrow.sent.at, arrow.arrives_at].map(|time| Self::at(time).max(Self::of_start(story)))
     }
 
     /// Returns the instant of each change. Nodes that crash or restart together share one.

@@ -7,6 +7,7 @@
 //! The view Request has all messages. Beside an explanation, only the requests of that are drawn.
 
 mod axis;
+mod faults;
 mod lanes;
 mod notes;
 
@@ -20,7 +21,7 @@ use crate::drawing::sheet::{BAR, wrapped};
 use crate::item::{Change, ChangeKind, ItemState};
 use crate::ring::scene::{Focus, Scene};
 use crate::session::PageSession;
-use crate::story::{Arrow, Fate, Story, Tone};
+use crate::story::{Arrow, Fate, Story, Tone, arrow_name};
 use crate::text;
 use crate::text::counts;
 use axis::{Axis, Instant, Ticks};
@@ -29,7 +30,6 @@ use ringscope_engine::base::{ClientId, NodeId, VirtualTime, heap_sort};
 use ringscope_engine::protocol::{Address, Answer, Capability, Cause, MessageKind};
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::Version;
-use ringscope_scenario::why::Interventions;
 
 /// The width of a client's lane, and the least of a node's.
 const CLIENT: f64 = 56.0;
@@ -48,7 +48,7 @@ pub fn draw(session: &PageSession, &Frame { scene, size, .. }: &Frame) -> Pictur
     let stories: Vec<&Story> = item.log.requests.iter().filter(is_wanted).collect();
     let is_alone = marks.is_some_and(|it| it.requests.len() == 1);
     let lanes = lanes(scene, focus, (item, &stories), size[0]);
-    let bands = notes::bands(&session.journal::<Interventions>(), &lanes);
+    let bands = notes::bands(&session.journal::<faults::Faults>(), &lanes);
     let requests: Vec<(&Story, Vec<Arrow>)> =
         stories.iter().map(|story| (*story, arrows(story, &lanes, is_alone))).collect();
     let has_lane = |change: &&Change| lanes.iter().any(|lane| lane.node == change.node);
@@ -279,10 +279,10 @@ impl View<'_> {
         let value = self.item.read_in(answer).map(|value| value.short);
         Some(match (answer, value) {
             (Answer::Failed(_), _) => (format!("✗ {}", text!("failed")), Tone::Bad),
-            (_, Some(value)) if self.scene.stale_reads.contains(&story.request) => {
+            (_, Some(value)) if story.is_stale() => {
                 (format!("{}: {value}", text!("stale")), Tone::Warn)
             }
-            (_, value) if self.item.loss_in(story).is_some() => {
+            (_, value) if story.is_outranked() => {
                 (value.map_or(text!("lost").into(), |it| format!("! {it}")), Tone::Warn)
             }
             (_, Some(value)) => (format!("✓ {value}"), Tone::Good),
@@ -396,7 +396,7 @@ impl View<'_> {
             }
             if arrow.kind == MessageKind::Accepted {
                 let away = if to < from { Anchor::Start } else { Anchor::End };
-                self.beside(from, top, away, &arrow.name(), Tone::Plain);
+                self.beside(from, top, away, &arrow_name(arrow), Tone::Plain);
             }
             let is_long = |text: &str| (to - from).abs() > pill_width(text) + 34.0;
             if let Some((text, tone)) = value.filter(|(text, _)| end != End::Lost && is_long(text))
@@ -411,10 +411,10 @@ impl View<'_> {
 
     /// The value that a message carries.
     fn carried(&self, story: &Story, arrow: &Arrow) -> Option<(String, Tone)> {
-        let is_stale = self.scene.stale_reads.contains(&story.request);
+        let is_stale = story.is_stale();
         let (stamp, is_old) = match arrow.kind {
             MessageKind::Write | MessageKind::Accept => {
-                let tone = if self.item.loss_in(story).is_some() { Tone::Warn } else { Tone::Good };
+                let tone = if story.is_outranked() { Tone::Warn } else { Tone::Good };
                 return Some((self.item.written_by(story)?.short, tone));
             }
             MessageKind::Reply => {

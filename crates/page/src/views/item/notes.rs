@@ -1,31 +1,24 @@
 //! What the view Item adds to its lanes: the faults that were in force, and the numbers of an explanation.
 
 use super::axis::{Instant, Ticks};
+use super::faults::{Fault, Faults};
 use super::{TOP, View};
 use crate::drawing::element::Element;
 use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Anchor, Ink, LINE, Shape, width_of};
 use crate::drawing::sheet::BAR;
 use crate::drawing::svg;
-use crate::session::Journal;
 use crate::session::explained::Marks;
 use crate::story::Tone;
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId};
 use ringscope_engine::protocol::Address;
-use ringscope_engine::sim::{Command, Event, Replica};
-use ringscope_scenario::why::{Intervention, Interventions};
+use ringscope_engine::sim::{Command, Replica};
 
 /// The radius of a step's number, and half the width of a fault's band.
 const DISC: f64 = 9.0;
 const BAND: f64 = 13.0;
-
-impl Journal for Interventions {
-    fn add(&mut self, event: &Event) {
-        self.add_event(event);
-    }
-}
 
 /// A fault on the lane of a node. Crashes are part of the lane itself.
 pub struct Band {
@@ -34,15 +27,15 @@ pub struct Band {
     span: (Instant, Option<Instant>),
 }
 
-pub fn bands(faults: &Interventions, lanes: &[Replica]) -> Vec<Band> {
+pub fn bands(faults: &Faults, lanes: &[Replica]) -> Vec<Band> {
     let nodes: Vec<NodeId> = lanes.iter().map(|it| it.node).collect();
-    let of = |fault: &Intervention| {
-        let span = (fault.began.into(), fault.ended.map(Instant::from));
+    let of = |fault: &Fault| {
+        let span = (fault.began, fault.ended);
         let words =
             nodes.iter().filter_map(|node| Some((*node, words(&fault.command, *node, &nodes)?)));
         words.map(|(node, words)| Band { node, words, span }).collect::<Vec<_>>()
     };
-    faults.iter().flat_map(of).collect()
+    faults.0.iter().flat_map(of).collect()
 }
 
 fn words(fault: &Command, node: NodeId, lanes: &[NodeId]) -> Option<String> {

@@ -180,7 +180,7 @@ fn height(knots: impl Iterator<Item = (f64, f64)>, us: f64) -> f64 {
 fn instants(story: &Story) -> Vec<u64> {
     let mut instants = vec![story.began.0];
     for arrow in &story.arrows {
-        instants.extend([arrow.sent_at.0, arrow.arrives_at.0]);
+        instants.extend([arrow.sent.at.0, arrow.arrives_at.0]);
         if let Fate::Refused { heard_at } = arrow.fate {
             instants.push(heard_at.0);
         }

@@ -15,7 +15,7 @@ use crate::drawing::strokes::{Dash, Pen, Strokes};
 use crate::ring::marks::{Mark, icon};
 use crate::ring::scene::Scene;
 use crate::session::PageSession;
-use crate::story::{Arrow, Fate, QuorumState, Story};
+use crate::story::{Arrow, Fate, QuorumState, Story, arrow_name, voter_name};
 use crate::text;
 use crate::text::counts::span;
 use crate::text::number;
@@ -49,7 +49,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     diagram.axis();
     diagram.lanes.clone().into_iter().for_each(|lane| diagram.lane(lane));
     diagram.cursor(session.cursor_us());
-    diagram.answer(session.history().metrics().is_stale(story.request));
+    diagram.answer();
     diagram.messages();
     diagram.quorum();
     diagram.votes();
@@ -134,7 +134,7 @@ impl Diagram<'_> {
     }
 
     fn ends(&self, arrow: &Arrow) -> [Point; 2] {
-        let (from, to) = (self.at(arrow.from, arrow.sent_at), self.at(arrow.to, arrow.arrives_at));
+        let (from, to) = (self.at(arrow.from, arrow.sent.at), self.at(arrow.to, arrow.arrives_at));
         let is_lost =
             matches!(arrow.fate, Fate::Lost { why: Loss::Split | Loss::Link | Loss::ByHand });
         [from, if is_lost { from.toward(to, LOST_AT) } else { to }]
@@ -167,7 +167,7 @@ impl Diagram<'_> {
             let (reach, words) =
                 (Element::line(&format!("M{from}L{to}"), "text", 14.0), words(arrow));
             tooltips.children.push(reach.title(&words));
-            self.fact(&words, arrow.sent_at);
+            self.fact(&words, arrow.sent.at);
         }
         for &(time, node) in &self.story.stored {
             let at = self.at(Address::Node(node), time);
@@ -214,13 +214,11 @@ impl Diagram<'_> {
         self.near(at.y, &mut |sheet, y| sheet.pill(Point::new(at.x, y), label, ink, sheet.width));
     }
 
-    fn answer(&mut self, is_stale: bool) {
+    fn answer(&mut self) {
         let Some((answer, took)) = &self.story.answer else { return };
         let (ink, sign) = match answer {
-            _ if is_stale => (Ink::Warn, text!("stale")),
-            _ if self.scene.item.as_ref().is_some_and(|it| it.loss_in(self.story).is_some()) => {
-                (Ink::Warn, "!")
-            }
+            _ if self.story.is_stale() => (Ink::Warn, text!("stale")),
+            _ if self.story.verdict.is_anomaly() => (Ink::Warn, "!"),
             Answer::Failed(_) => (Ink::Bad, "✗"),
             Answer::ConditionFailed { .. } => (Ink::Warn, "≠"),
             _ => (Ink::Good, "✓"),
@@ -266,7 +264,7 @@ impl Diagram<'_> {
                 place = sides.into_iter().find_map(|at| sheet.take(at, width, 18.0));
                 place.is_some()
             });
-            let words = format!("{}: {}", ballot.name(), mark.words());
+            let words = format!("{}: {}", voter_name(ballot), mark.words());
             self.explain(place.unwrap_or(lane), width, words, time);
             let Some(middle) = place else { continue };
             let [sign, at] = [9.0, 17.0].map(|x| Point::new(middle.x - width / 2.0 + x, middle.y));
@@ -305,7 +303,7 @@ fn role_names(scene: &Scene, story: &Story, Lane { who, role }: Lane) -> Vec<Str
 }
 
 fn words(arrow: &Arrow) -> String {
-    let (name, from, to) = (arrow.name(), arrow.from, arrow.to);
+    let (name, from, to) = (arrow_name(arrow), arrow.from, arrow.to);
     let words = match arrow.hint {
         Some(owner) => text!("{name} for {owner} from {from} to {to}", name, owner, from, to),
         None => text!("{name} from {from} to {to}", name, from, to),
