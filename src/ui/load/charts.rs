@@ -35,17 +35,15 @@ pub fn ChartsPanel(props: &PanelProps) -> Html {
     }
     let total = &props.view.metrics;
     let _names = props.view.scene.names.apply();
-    let metrics = match &*base {
-        Some(base) => Arc::new(total.since(base)),
-        None => Arc::clone(total),
+    let (earlier, since) = match (base.as_deref(), total.before_traffic()) {
+        (Some(reset), _) => (Some(reset), text!("From the last reset to the current time.")),
+        (None, None) => (None, text!("From the start to the current time.")),
+        // The writes that have set up a table would distort the results of its traffic.
+        (None, before) => (before, text!("From the start of the traffic to the current time.")),
     };
+    let metrics = earlier.map_or_else(|| Arc::clone(total), |it| Arc::new(total.since(it)));
     let total = Arc::clone(total);
     let toggle = edit(&base, move |base, _| *base = base.is_none().then(|| Arc::clone(&total)));
-    let since = if base.is_some() {
-        text!("From the last reset to the current time.")
-    } else {
-        text!("From the start to the current time.")
-    };
     html! {
         <>
             <div class="row">

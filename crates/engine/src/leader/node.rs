@@ -15,7 +15,8 @@ use crate::base::{Date, Duration, NodeId, RequestId, VirtualTime, earliest};
 use crate::causality::HybridTime;
 use crate::partition::{KeyRange, PartitionId};
 use crate::protocol::{
-    Address, Body, Cost, Effect, MessageKind, NodeInput, NodeSettings, Note, OpaqueMessage, Reader,
+    Address, Body, Charge, Cost, Effect, MessageKind, NodeInput, NodeSettings, Note, OpaqueMessage,
+    Reader, WorkOrigin,
 };
 use crate::ring::PreferenceLists;
 use crate::storage::Record;
@@ -111,7 +112,7 @@ impl Roles {
     }
 
     /// Learns of a message that has arrived, and returns its cost.
-    pub fn cost_of(&mut self, message: &Message, reader: &Reader<'_>, now: VirtualTime) -> Cost {
+    pub fn cost_of(&mut self, message: &Message, reader: &Reader<'_>, now: VirtualTime) -> Charge {
         let cost = match message {
             Message::Forward(id, call) => {
                 self.replicas.get(id).map(|replica| replica.cost_of_call(call, reader))
@@ -121,11 +122,11 @@ impl Roles {
                 replica.map(|replica| Arc::make_mut(replica).expect(*term, append, now))
             }
             Message::Peer { body: Peer::Copy(image), .. } => {
-                Some(Cost::Transfer(image.items.len() as u32))
+                Some(Charge::Transfer(Cost::of_batch(image.items.len(), WorkOrigin::Transfer)))
             }
             _ => None,
         };
-        cost.unwrap_or(Cost::Free)
+        cost.unwrap_or(Charge::Free)
     }
 
     fn receive(

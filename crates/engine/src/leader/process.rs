@@ -13,7 +13,7 @@ use crate::data::TableName;
 use crate::partition::{Directory, PartitionId, ReplicaStatus};
 use crate::protocol;
 use crate::protocol::{
-    Body, ClientRequest, Cost, Effects, NodeInput, NodeSettings, Reading, Stamps,
+    Body, Charge, ClientRequest, Effects, NodeInput, NodeSettings, Reading, Stamps,
 };
 use crate::storage::Store;
 
@@ -90,11 +90,11 @@ impl protocol::Node for Node {
         roles.step(input, &mut Context { time, settings, host, directory, effects });
     }
 
-    fn cost_of(&mut self, time: Reading, message: &protocol::Message) -> Cost {
-        let Body::Parcel(parcel) = &message.body else { return Cost::Free };
+    fn cost_of(&mut self, time: Reading, message: &protocol::Message) -> Charge {
+        let Body::Parcel(parcel) = &message.body else { return Charge::Free };
         let reader = self.host.reader(&self.settings, time.date);
         let message = (parcel.payload() as &dyn Any).downcast_ref::<Message>();
-        message.map_or(Cost::Free, |message| self.roles.cost_of(message, &reader, time.now))
+        message.map_or(Charge::Free, |message| self.roles.cost_of(message, &reader, time.now))
     }
 
     fn crash(&mut self, survived: usize) {

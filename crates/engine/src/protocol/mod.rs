@@ -47,8 +47,8 @@ pub use client::{
     Freshness, Guard, LocalOrder, Overrides, Page, PageRequest, Part, Shortfall, SortRange, Span,
     Token, Transacted, Transaction, Verdict, Write,
 };
-pub(crate) use cost::Cost;
-pub use cost::Limit;
+pub(crate) use cost::Charge;
+pub use cost::{Cost, Limit, WorkOrigin};
 pub(crate) use custom::CustomProtocol;
 pub use custom::{Context, Data, Input, Protocol, Request};
 pub use liveness::{Heartbeat, Phi, THRESHOLD};

@@ -7,7 +7,7 @@ use std::any::Any;
 use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
-use super::{Body, Cost, Effects, Message, NodeInput, NodeSettings, Reading};
+use super::{Body, Charge, Cost, Effects, Message, NodeInput, NodeSettings, Reading};
 use crate::base::{Error, Incarnation, NodeId, VirtualTime};
 use crate::data::TableName;
 use crate::partition::{Directory, PartitionId, ReplicaStatus};
@@ -45,12 +45,14 @@ pub(crate) trait Node: Any + Send + Sync + UnwindSafe + RefUnwindSafe {
 
     /// Learns of a message that has arrived, and returns what it costs to handle. Only in a cluster with
     /// capacities, and once for each message. If that has to wait, [`Node::step`] follows later or never.
-    fn cost_of(&mut self, _: Reading, message: &Message) -> Cost {
+    fn cost_of(&mut self, _: Reading, message: &Message) -> Charge {
         match &message.body {
             Body::Parcel(parcel) if parcel.payload().operations() > 0 => {
-                Cost::Request { operations: parcel.payload().operations(), deadline: None }
+                let (operations, key) = (parcel.payload().operations(), parcel.payload().key());
+                let cost = Cost { operations, key: key.cloned(), ..Cost::default() };
+                Charge::Request { cost, deadline: None }
             }
-            _ => Cost::Free,
+            _ => Charge::Free,
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Address, Body, Message, MessageKind, NodeSettings, Note, Tables};
+use super::{Address, Body, Cost, Message, MessageKind, NodeSettings, Note, Tables};
 use crate::base::{Date, Duration, NodeId, RequestId, VirtualTime};
 use crate::causality::HybridTime;
 use crate::data::TableName;
@@ -95,8 +95,8 @@ pub enum Effect {
     Store(Box<Stored>),
     /// Give the node its own message back, as if another node had sent it: work for its own replica.
     Work(Box<Message>),
-    /// The node has done so many operations in the background, without a message.
-    Charge(u32),
+    /// The node has done this work in the background, without a message.
+    Charge(Box<Cost>),
 }
 
 /// A version that a replica has stored, whether or not it is the newest one there.
@@ -153,10 +153,10 @@ impl Effects {
         self.list.push(Effect::Work(Box::new(message)));
     }
 
-    /// Reports background work on so many items.
-    pub(crate) fn charge(&mut self, settings: &NodeSettings, items: usize) {
+    /// Reports background work.
+    pub(crate) fn charge(&mut self, settings: &NodeSettings, cost: impl FnOnce() -> Cost) {
         if settings.has_capacities() {
-            self.list.push(Effect::Charge(items as u32));
+            self.list.push(Effect::Charge(Box::new(cost())));
         }
     }
 

@@ -3,22 +3,26 @@
 use super::Node;
 use crate::base::{NodeId, RequestId};
 use crate::protocol::{
-    Address, Body, Cost, Effects, Message, MessageKind, ReadRepair, Reading, RoundStep, Stream,
-    Sync, Vote,
+    Address, Body, Charge, Cost, Effects, Message, MessageKind, ReadRepair, Reading, RoundStep,
+    Stream, Sync, Vote, WorkOrigin,
 };
 use crate::storage::{Held, ItemKey};
 
 impl Node {
     /// Returns the cost of a message. The balancer counts it now, so that it measures what is asked of
     /// this node, and not only what the node manages to do.
-    pub(super) fn cost_of(&mut self, now: Reading, message: &Message) -> Cost {
+    pub(super) fn cost_of(&mut self, now: Reading, message: &Message) -> Charge {
+        use WorkOrigin::{FirstAttempt, Hint, IndexUpdate, Repair, Transfer};
         self.time = now;
         let body = &message.body;
-        let count = |entries: &[(ItemKey, Held)]| entries.len() as u32;
-        let operations = match body {
+        let cost = match body {
             // No client waits for this repair.
-            Body::Repair { .. } if self.settings.modes.repair != ReadRepair::Blocking => {
-                return Cost::Background(1);
+            Body::Repair { key, .. } if self.settings.modes.repair != ReadRepair::Blocking => {
+                return Charge::Background(vec![Cost::of_item(key, Repair)]);
+            }
+            Body::Write { key, hint: Some(_), .. } => {
+                self.meter_operations(message, [key], 1);
+                Cost::of_item(key, Hint)
             }
             Body::Write { key, .. }
             | Body::Read { key, .. }
@@ -29,35 +33,43 @@ impl Node {
             | Body::Prepare { key, .. }
             | Body::Accept { key, .. } => {
                 self.meter_operations(message, [key], 1);
-                1
+                Cost::of_item(key, FirstAttempt)
             }
-            Body::PageRepair { entries, .. } => count(entries),
+            Body::PageRepair { entries, .. } => Cost::of_batch(entries.len(), FirstAttempt),
             Body::PageAsk(ask) => {
                 let entries = self.reader().part_of(ask).entries;
                 let operations = Cost::of_page(entries.len());
                 self.meter_operations(message, entries.iter().map(|entry| &entry.key), operations);
-                operations
+                let key = entries.first().filter(|_| !ask.page.is_scan()).map(|it| it.key.clone());
+                Cost { operations, origin: FirstAttempt, key }
             }
             Body::Handoff { hints, .. } if body.kind() == MessageKind::Index => {
-                return Cost::Background(count(hints));
+                let costs = hints.iter().map(|(key, _)| Cost::of_item(key, IndexUpdate));
+                return Charge::Background(costs.collect());
+            }
+            Body::Handoff { hints, .. } => {
+                return Charge::Transfer(Cost::of_batch(hints.len(), Hint));
             }
             // A leaf has all items of a partition key. Otherwise one write on its way would cost thousands.
             Body::Sync(Sync::Entries { entries, .. }) => {
                 let differs = |(key, held): &&(ItemKey, Held)| self.store.get(key) != Some(held);
-                return Cost::Transfer(entries.iter().filter(differs).count() as u32);
+                let items = entries.iter().filter(differs).count();
+                return Charge::Transfer(Cost::of_batch(items, Repair));
             }
-            Body::Handoff { hints: entries, .. } | Body::Sync(Sync::Missing { entries, .. }) => {
-                return Cost::Transfer(count(entries));
+            Body::Sync(Sync::Missing { entries, .. }) => {
+                return Charge::Transfer(Cost::of_batch(entries.len(), Repair));
             }
-            Body::Stream(stream) => return Cost::Move(items_in(stream)),
-            Body::Round { step, .. }
+            Body::Stream(stream) => {
+                return Charge::Move(Cost::of_batch(items_in(stream), Transfer));
+            }
+            Body::Round { key, step, .. }
                 if matches!(**step, RoundStep::Prepare { .. } | RoundStep::Accept(_)) =>
             {
-                return Cost::Background(1);
+                return Charge::Background(vec![Cost::of_item(key, Repair)]);
             }
-            _ => return Cost::Free,
+            _ => return Charge::Free,
         };
-        Cost::Request { operations, deadline: None }
+        Charge::Request { cost, deadline: None }
     }
 
     /// Tells a coordinator that this replica will not vote.
@@ -88,10 +100,10 @@ impl Node {
     }
 }
 
-fn items_in(stream: &Stream) -> u32 {
+fn items_in(stream: &Stream) -> usize {
     match stream {
         Stream::Ask { .. } => 0,
-        Stream::Part { entries, .. } => entries.len() as u32,
+        Stream::Part { entries, .. } => entries.len(),
         Stream::WithPast { part, .. } => items_in(part),
     }
 }

@@ -8,7 +8,7 @@ use crate::base::{Incarnation, NodeId, VirtualTime};
 use crate::data::TableName;
 use crate::partition::Directory;
 use crate::protocol;
-use crate::protocol::{Cost, Effects, Message, NodeInput, NodeSettings, Reading};
+use crate::protocol::{Charge, Effects, Message, NodeInput, NodeSettings, Reading};
 use crate::ring::Epoch;
 use crate::storage::{Record, Store};
 
@@ -57,8 +57,8 @@ impl protocol::Node for Process {
         }
     }
 
-    fn cost_of(&mut self, now: Reading, message: &Message) -> Cost {
-        self.node.as_mut().map_or(Cost::Free, |node| node.cost_of(now, message))
+    fn cost_of(&mut self, now: Reading, message: &Message) -> Charge {
+        self.node.as_mut().map_or(Charge::Free, |node| node.cost_of(now, message))
     }
 
     fn is_obsolete(&self, message: &Message) -> bool {

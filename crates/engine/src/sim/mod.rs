@@ -60,7 +60,9 @@ pub use gateway::{Gateway, Operation, RequestFault, Rule, StaleCopy};
 pub use network::{Count, Faults, LinkFault, Loss, Network, NetworkPreset, Split, Traffic};
 pub use protocols::ProtocolCode;
 pub use queues::Waiting;
-pub use queues::{Capacity, CapacityChanges, Late, QueueStatus, ServiceTime, Unserved};
+pub use queues::{
+    BackgroundWork, Capacity, CapacityChanges, Late, QueueStatus, ServiceTime, Unserved,
+};
 pub use sample::SampleData;
 pub use snapshot::{
     Acknowledged, EXACT_TAG, Opened, SNAPSHOT_VERSION, Summary, read_acknowledged, seal, unseal,

@@ -17,10 +17,12 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::Histogram;
+use super::demand::{Arrival, Demand, DemandByKey};
 use super::hottest::Hottest;
 use crate::base::{Duration, NodeId, SortedMap, VirtualTime};
 use crate::data::TableName;
-use crate::protocol::FailureCause;
+use crate::protocol::{Cost, FailureCause, Note};
+use crate::sim::{Command, Event, EventKind};
 use crate::storage::ItemKey;
 
 const SLOT: Duration = Activity::SLOT;
@@ -31,6 +33,8 @@ const OF_LATE: u64 = 4;
 const LEAST: Duration = Duration::from_ms(100);
 /// Number of slots kept.
 const KEPT: u64 = 240;
+/// The counts of each node's keys are halved after so many slots.
+const KEYS_FADE: u64 = 3 * OF_LATE;
 
 /// The number of failed attempts with each cause, whether or not they were retried.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -72,9 +76,26 @@ pub struct Slot {
     /// Attempts beyond the first ones, which are in `asked`.
     pub retries: u32,
     pub failed_attempts: FailedAttempts,
+    /// By node, in a cluster with capacities.
+    pub demand: Vec<Demand>,
+}
+
+/// A percentile of the latency.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Percentile {
+    Took(Duration),
+    TimedOut,
 }
 
 impl Slot {
+    /// Returns the latency that this many of a thousand attempts do not exceed. A timeout counts as slower than
+    /// any success: otherwise latency would seem to fall when the slowest requests begin to fail.
+    pub fn permille(&self, permille: u64) -> Option<Percentile> {
+        let all = self.latency.total() + self.failed_attempts.of(FailureCause::Timeout);
+        let took = self.latency.at_rank((all * permille).div_ceil(1_000));
+        (all > 0).then(|| took.map_or(Percentile::TimedOut, Percentile::Took))
+    }
+
     fn add(&mut self, other: &Slot) {
         self.asked += other.asked;
         self.failed += other.failed;
@@ -83,7 +104,21 @@ impl Slot {
         self.latency.add(&other.latency);
         self.served.resize(self.served.len().max(other.served.len()), 0);
         self.served.iter_mut().zip(&other.served).for_each(|(all, more)| *all += more);
+        add_demand(&mut self.demand, &other.demand);
     }
+}
+
+fn add_demand(all: &mut Vec<Demand>, more: &[Demand]) {
+    all.resize(all.len().max(more.len()), Demand::default());
+    all.iter_mut().zip(more).for_each(|(all, more)| all.add(more));
+}
+
+/// Returns the entry of a node, and adds it if it is missing.
+fn of_node<T: Default>(all: &mut Vec<T>, node: NodeId) -> &mut T {
+    if all.len() <= node.index() {
+        all.resize_with(node.index() + 1, T::default);
+    }
+    &mut all[node.index()]
 }
 
 /// The last minute of a run, in slots.
@@ -101,6 +136,12 @@ pub struct Activity {
     hottest: Hottest,
     /// The same for the updates of each global index.
     indexes: SortedMap<TableName, Hottest>,
+    /// The time of the latest event that has changed the demand on the nodes, such as a new rate.
+    pub(super) steady_since: Option<VirtualTime>,
+    /// By node, since that time.
+    pub(super) keys: Vec<DemandByKey>,
+    /// When open requests last began again, because the ring had changed.
+    pub(super) repeated_at: Option<VirtualTime>,
 }
 
 impl Activity {
@@ -133,14 +174,67 @@ impl Activity {
             self.hottest.fade(seconds);
             self.indexes.iter_mut().for_each(|(_, hottest)| hottest.fade(seconds));
         }
+        if self.number / KEYS_FADE < number / KEYS_FADE {
+            let times = (number / KEYS_FADE - self.number / KEYS_FADE) as u32;
+            self.keys.iter_mut().for_each(|keys| keys.fade(times));
+        }
         self.number = number;
     }
 
+    /// Adds the costs that an event carries, and notes whether it changes the demand.
+    #[inline]
+    pub(super) fn observe_demand(&mut self, &Event { at, ref kind, .. }: &Event) {
+        match kind {
+            EventKind::Queued { node, cost, .. } => self.count(at, *node, cost, Arrival::Queued),
+            EventKind::Unserved { node, cost: Some(cost), .. } => {
+                self.count(at, *node, cost, Arrival::Refused);
+            }
+            EventKind::Delivered { background, .. } => {
+                for work in background {
+                    self.count(at, work.node, &work.cost, Arrival::Background);
+                }
+            }
+            EventKind::Noted { note: Note::Reruns { .. }, .. } => {
+                self.repeated_at = Some(at);
+                self.demand_changes(at);
+            }
+            EventKind::Commanded(command) if changes_demand(command) => self.demand_changes(at),
+            EventKind::WorkloadEnded { .. } => self.demand_changes(at),
+            _ => {}
+        }
+    }
+
+    fn count(&mut self, now: VirtualTime, node: NodeId, cost: &Cost, arrival: Arrival) {
+        // A cluster that was opened from a snapshot has no earlier events.
+        self.steady_since.get_or_insert(now);
+        of_node(&mut self.open.demand, node).count(cost, arrival);
+        of_node(&mut self.keys, node).count(cost);
+    }
+
+    fn demand_changes(&mut self, now: VirtualTime) {
+        self.steady_since = Some(now);
+        self.keys.clear();
+    }
+
+    /// Returns the demand on each node in the slots that begin between two times, and the time that they cover.
+    pub(super) fn demand(&self, from: VirtualTime, until: VirtualTime) -> (Vec<Demand>, Duration) {
+        let (first, mut all) = (from.0.div_ceil(SLOT.0), Vec::new());
+        for slot in (first..=until.0 / SLOT.0).filter_map(|number| self.slot(number)) {
+            add_demand(&mut all, &slot.demand);
+        }
+        (all, Duration(until.0.saturating_sub(first * SLOT.0)))
+    }
+
     pub(super) fn workload_begins(&mut self, now: VirtualTime) {
-        if self.workloads == 0 {
-            *self = Self { number: self.number, since: Some(now), ..Self::default() };
+        if !self.has_workload() {
+            let (number, since) = (self.number, Some(now));
+            *self = Self { number, since, steady_since: since, ..Self::default() };
         }
         self.workloads += 1;
+    }
+
+    pub(super) fn has_workload(&self) -> bool {
+        self.workloads > 0
     }
 
     pub(super) fn workload_ends(&mut self) {
@@ -149,12 +243,12 @@ impl Activity {
 
     pub(super) fn asked(&mut self, key: &ItemKey) {
         self.open.asked += 1;
-        self.hottest.count(key);
+        self.hottest.count(Some(key), 1);
     }
 
     pub(super) fn index_updated(&mut self, entry: &ItemKey) {
-        if self.workloads > 0 {
-            self.indexes.get_or_default(entry.table().clone()).count(entry);
+        if self.has_workload() {
+            self.indexes.get_or_default(entry.table().clone()).count(Some(entry), 1);
         }
     }
 
@@ -164,11 +258,7 @@ impl Activity {
     }
 
     pub(super) fn served(&mut self, node: NodeId) {
-        let served = &mut self.open.served;
-        if served.len() <= node.index() {
-            served.resize(node.index() + 1, 0);
-        }
-        served[node.index()] += 1;
+        *of_node(&mut self.open.served, node) += 1;
     }
 
     /// Whether a workload has started.
@@ -223,4 +313,15 @@ impl Activity {
     pub fn hottest_of_indexes(&self) -> impl Iterator<Item = (&ItemKey, f64)> {
         self.indexes.values().filter_map(|hottest| hottest.shares().first().copied())
     }
+}
+
+fn changes_demand(command: &Command) -> bool {
+    use Command::{Crash, Heal, Pause, Restart, Resume, Split, Wipe};
+    use Command::{SetCapacity, SetQuorum, SetRate, StartRetrying, StartWorkload};
+    matches!(command, StartWorkload(_) | StartRetrying(..) | SetRate(..))
+        || matches!(command, SetCapacity(_) | SetQuorum { .. })
+        || matches!(
+            command,
+            Crash(_) | Wipe(_) | Restart(_) | Pause(_) | Resume(_) | Split(_) | Heal
+        )
 }

@@ -48,8 +48,12 @@ impl Histogram {
     /// The value that this many of a thousand recorded values do not exceed; none if there are
     /// none.
     pub fn permille(&self, permille: u64) -> Option<Duration> {
-        let rank = (self.total * permille).div_ceil(1000).max(1);
-        let mut seen = 0;
+        self.at_rank((self.total * permille).div_ceil(1000))
+    }
+
+    /// The value with this rank, from 1 for the lowest; none if there are fewer.
+    pub(super) fn at_rank(&self, rank: u64) -> Option<Duration> {
+        let (rank, mut seen) = (rank.max(1), 0);
         for (part, count) in self.counts.iter().enumerate() {
             seen += u64::from(*count);
             if seen >= rank {
@@ -76,14 +80,16 @@ impl Histogram {
         self.max = self.max.max(other.max);
     }
 
-    /// The values recorded since an earlier state of this histogram. The maximum is that of all
-    /// values.
+    /// The values recorded since an earlier state of this histogram. Their maximum may be only the end
+    /// of its bucket.
     pub fn since(&self, earlier: &Histogram) -> Histogram {
         let before = |part: usize| earlier.counts.get(part).copied().unwrap_or(0);
         let counts = self.counts.iter().enumerate();
-        let counts = counts.map(|(part, count)| count.saturating_sub(before(part))).collect();
+        let counts: Vec<u32> =
+            counts.map(|(part, count)| count.saturating_sub(before(part))).collect();
         let total = self.total.saturating_sub(earlier.total);
-        Histogram { counts, total, max: self.max }
+        let (from, width) = range_of(counts.iter().rposition(|count| *count > 0).unwrap_or(0));
+        Histogram { counts, total, max: self.max.min(Duration(from + width - 1)) }
     }
 }
 
@@ -140,5 +146,6 @@ mod tests {
         histogram.record(Duration(77));
         let news = histogram.since(&before);
         assert_eq!((news.total(), news.between(70, 80)), (1, 1));
+        assert_eq!(news.max(), Duration(77));
     }
 }

@@ -8,8 +8,6 @@
 use crate::base::heap_sort;
 use crate::storage::ItemKey;
 
-/// Number of counters.
-const COUNTED: usize = 64;
 /// Number of items reported.
 const REPORTED: usize = 8;
 /// An item is reported from this share of all requests on, in percent, and from this number of
@@ -26,8 +24,9 @@ struct Counter {
     doubtful: u32,
 }
 
+/// `COUNTED` is the number of counters.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Hottest {
+pub(super) struct Hottest<const COUNTED: usize = 64> {
     counters: Vec<Counter>,
     /// Some bits of the position of each counter's item, which are quick to search.
     tags: Vec<u16>,
@@ -37,21 +36,23 @@ pub(super) struct Hottest {
     next: usize,
 }
 
-impl Hottest {
-    pub fn count(&mut self, key: &ItemKey) {
-        self.all += 1;
+impl<const COUNTED: usize> Hottest<COUNTED> {
+    /// Counts so many requests or operations. Without a key, they only lower the shares of the others.
+    pub fn count(&mut self, key: Option<&ItemKey>, count: u32) {
+        self.all += count;
+        let Some(key) = key else { return };
         let tag = key.position.0 as u16;
         if self.tags.contains(&tag)
             && let Some(counter) =
                 self.counters.iter_mut().find(|counter| counter.key.is_beside(key))
         {
-            counter.count += 1;
+            counter.count += count;
         } else if self.counters.len() < COUNTED {
-            self.counters.push(Counter { key: key.clone(), count: 1, doubtful: 0 });
+            self.counters.push(Counter { key: key.clone(), count, doubtful: 0 });
             self.tags.push(tag);
         } else {
             let (at, doubtful) = self.lowest();
-            self.counters[at] = Counter { key: key.clone(), count: doubtful + 1, doubtful };
+            self.counters[at] = Counter { key: key.clone(), count: doubtful + count, doubtful };
             self.tags[at] = tag;
         }
     }
@@ -106,14 +107,14 @@ mod tests {
             let key = Key::from_text(&format!("k{number}")).expect("a key");
             ItemKey::new("T".parse().expect("a name"), key)
         };
-        let mut hottest = Hottest::default();
+        let mut hottest: Hottest = Hottest::default();
         for _ in 0..10_000 {
             let number = match stream.below(10) {
                 0..2 => 1,
                 2 => 2,
                 _ => 3 + stream.below(5_000),
             };
-            hottest.count(&key(number));
+            hottest.count(Some(&key(number)), 1);
         }
         let shares = hottest.shares();
         assert_eq!((shares[0].0, shares[1].0), (&key(1), &key(2)));

@@ -79,6 +79,7 @@ pub struct Metrics {
     nodes: Vec<NodeWork>,
     activity: Activity,
     summaries: Summaries,
+    before_traffic: Option<Arc<Metrics>>,
     open: Pending<Open>,
     acknowledged: Acknowledged,
 }
@@ -191,6 +192,7 @@ impl Metrics {
 
     fn add(&mut self, event: &Event) {
         self.activity.move_to(event.at);
+        self.activity.observe_demand(event);
         match &event.kind {
             EventKind::Asked { request, client_request }
                 if client_request.client != ClientId::REPLICATION =>
@@ -215,6 +217,11 @@ impl Metrics {
             }
             EventKind::Noted { node, note } => self.noted(*node, note),
             EventKind::Commanded(command) if command.workload().is_some() => {
+                if !self.activity.has_workload() {
+                    let (activity, before_traffic) = Default::default();
+                    self.before_traffic =
+                        Some(Arc::new(Self { activity, before_traffic, ..self.clone() }));
+                }
                 self.activity.workload_begins(event.at);
             }
             EventKind::Retried { since_first, .. } => self.next_retry = Some(*since_first),
@@ -265,6 +272,11 @@ impl Metrics {
     /// The activity of the last minute.
     pub fn activity(&self) -> &Activity {
         &self.activity
+    }
+
+    /// The totals when a workload last began while no other was running.
+    pub fn before_traffic(&self) -> Option<&Metrics> {
+        self.before_traffic.as_deref()
     }
 
     /// Returns the results of the latest workloads that have ended, the oldest first.

@@ -33,6 +33,7 @@
 //! | `events` | a window on the trace |
 //! | `metrics`, `histogram`, `log_scale` | totals since the start of the run; latencies in columns |
 //! | `activity`, `hottest` | rates of the last minute, and the items with the most requests |
+//! | `demand`, `overload` | the operations that reach each node; which nodes are overloaded, and why |
 //!
 //! Must not depend on: the page, files, text commands.
 //!
@@ -43,6 +44,7 @@ mod branches;
 mod budget;
 mod checkpoints;
 mod compare;
+mod demand;
 mod events;
 pub mod feed;
 mod follow;
@@ -54,6 +56,7 @@ mod keep;
 mod log_scale;
 mod marks;
 mod metrics;
+mod overload;
 mod replay;
 mod rerun;
 mod stretch;
@@ -61,9 +64,10 @@ mod summaries;
 mod timeline;
 mod wait;
 
-pub use activity::{Activity, FailedAttempts, Slot};
+pub use activity::{Activity, FailedAttempts, Percentile, Slot};
 pub use branches::{Beginning, Branch, BranchId};
 pub use compare::{Comparison, Difference, Side};
+pub use demand::Demand;
 pub use events::Events;
 pub use follow::Followed;
 pub use histogram::Histogram;
@@ -73,6 +77,7 @@ pub use keep::Keep;
 pub use log_scale::LogScale;
 pub use marks::{Bookmark, MarkKind, QuietPeriod};
 pub use metrics::{Metrics, NodeWork, Outcomes};
+pub use overload::{OtherNodes, Overload, OverloadCause, Strain};
 pub use rerun::Rerun;
 pub use summaries::WorkloadSummary;
 

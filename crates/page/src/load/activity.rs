@@ -2,8 +2,10 @@
 
 use crate::text;
 use crate::text::counts::{self, grouped};
-use ringscope_engine::base::{Duration, VirtualTime};
-use ringscope_engine::travel::{Activity, Metrics, WorkloadSummary};
+use ringscope_engine::base::{Duration, NodeId, VirtualTime};
+use ringscope_engine::protocol::Limit;
+use ringscope_engine::sim::World;
+use ringscope_engine::travel::{Activity, Demand, Metrics, Percentile, Slot, WorkloadSummary};
 
 /// Number of ended workloads that are listed.
 const SUMMARIES: usize = 3;
@@ -24,10 +26,26 @@ pub fn words(activity: &Activity, now: VirtualTime) -> String {
             text!("{asked} requests/s sent, {done} completed, {failed} failed", asked, done, failed)
         }
     };
-    match slot.latency.permille(990) {
-        Some(most) => text!("{words}, p99 latency {most}.", words, most = counts::span(most)),
-        None => words + ".",
+    match slot.permille(990) {
+        Some(Percentile::Took(most)) => {
+            text!("{words}, p99 latency {most}.", words, most = counts::span(most))
+        }
+        Some(Percentile::TimedOut) | None => words + ".",
     }
+}
+
+/// Returns the load of a node in a period: in a cluster with capacities, the operations that have reached it,
+/// and otherwise its reads and writes.
+pub(crate) fn load_of(node: NodeId, slot: &Slot, has_capacity: bool) -> u32 {
+    match has_capacity {
+        true => slot.demand.get(node.index()).map_or(0, Demand::total),
+        false => slot.served.get(node.index()).copied().unwrap_or(0),
+    }
+}
+
+/// Returns the operations that a node can do in a second. Without a limit, that is the highest capacity.
+pub(crate) fn capacity_of(node: NodeId, world: &World) -> f64 {
+    world.queue(node).map_or(Limit::MOST.0, |queue| queue.capacity).into()
 }
 
 /// Converts a count over a time span into a rate per second.

@@ -1,17 +1,18 @@
 //! The balancer's verdict in words, with the figure and the limit that it rests on.
 
+use super::activity::{capacity_of, load_of};
 use super::traffic::has_capacity;
-use super::traffic::overload::{Cause, Overload, is_unnoticed};
 use crate::drawing::picture::Ink;
 use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::base::{Duration, VirtualTime, hundredths};
+use ringscope_engine::base::{Duration, NodeId, VirtualTime, hundredths};
 use ringscope_engine::protocol::Note;
 use ringscope_engine::protocol::load::{Change, OfMean, Policy, Reason, Step};
 use ringscope_engine::quorum::balancer::{BEGIN, REST};
 use ringscope_engine::ring::Vnode;
 use ringscope_engine::sim::{Event, EventKind};
+use ringscope_engine::travel::Overload;
 
 /// The time after which the balancer has forgotten an earlier workload.
 const SETTLED: Duration = Duration::from_ms(40_000);
@@ -91,9 +92,10 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
     let plain = |words: &str| Verdict { words: words.into(), ink: Ink::Plain, busiest: None };
     let before = session.journal::<Moves>().latest().first().map(|it| times(it.1.load_before));
     let finding = balancing.as_ref().and_then(|it| it.finding);
-    let overload = Overload::of(session);
-    let needs_capacity =
-        overload.as_ref().is_some_and(Overload::needs_capacity) && !is_unnoticed(session);
+    let metrics = session.history().metrics();
+    let overload = Overload::of(world, metrics);
+    let needs_capacity = overload.as_ref().is_some_and(Overload::needs_capacity)
+        && !metrics.activity().of_late(world.now()).0.is_untroubled(world);
     let (reason, node, load) = match finding.map(|it| (it.reason, it.hottest)) {
         _ if policy == Policy::Off => {
             return plain(text!("Off: token ranges stay where they are."));
@@ -122,7 +124,6 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
     let [begin, rest] =
         [BEGIN, REST].map(|line| finding.and_then(|it| it.safe).map_or(line, |it| it.min(line)));
     let [times, limit, goal] = [load, begin, rest].map(times);
-    let cause = overload.as_ref().map(|it| &it.cause);
     let (ink, why) = match (reason, before) {
         (Reason::Acts, _) => {
             (Ink::Accent, text!("Moving token ranges until it is {goal} ×.", goal))
@@ -135,10 +136,10 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
             Ink::Warn,
             text!("The whole cluster is at its limit. Only more capacity helps.").into(),
         ),
-        (Reason::Stuck, _) if matches!(cause, Some(Cause::Hidden)) => {
+        (Reason::Stuck, _) if overload.as_ref().is_some_and(|it| it.is_hidden(world, metrics)) => {
             (Ink::Plain, text!("A move would put the other nodes at risk, so none is made.").into())
         }
-        (Reason::Even, _) if matches!(cause, Some(Cause::Demand(..) | Cause::HotKey(_))) => {
+        (Reason::Even, _) if overload.as_ref().is_some_and(Overload::is_by_first_attempts) => {
             (Ink::Warn, text!("The balancer has not found a move that helps.").into())
         }
         (Reason::Even, _) if load > begin => {
@@ -155,8 +156,10 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
     let words = match policy {
         Policy::Storage => text!("{node} stores {times} × the mean. {why}", node, times, why),
         _ if ink == Ink::Bad => {
-            let node = hot.map_or_else(|| text::name(node), |it| counts::all(&it.owners));
-            match overload.is_none() && has_capacity(world) {
+            let nodes = hot.map_or(std::slice::from_ref(&node), |it| &it.owners);
+            let has_time = |it: &NodeId| world.queue(*it).is_none_or(|queue| !queue.is_overloaded);
+            let node = counts::all(nodes);
+            match has_capacity(world) && nodes.iter().any(has_time) {
                 true => text!("A hot key puts the most load on {node}. {why}", node, why),
                 false => text!("A hot key overloads {node}. {why}", node, why),
             }
@@ -170,10 +173,15 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
 /// rates differ from it by more than chance.
 fn is_current(session: &PageSession, reason: Reason, load: OfMean) -> bool {
     let (world, activity) = (session.world(), session.history().metrics().activity());
-    let served = activity.of_late(world.now()).0.served;
-    let mean = served.iter().sum::<u32>() as f64 / world.preference_lists().members().len() as f64;
-    let error = served.into_iter().max().unwrap_or(0) as f64 - mean * load.0 as f64 / 1_000.0;
-    let agrees = error.abs() <= 0.05 * mean + 2.0 * mean.sqrt();
+    let (slot, members) = (activity.of_late(world.now()).0, world.preference_lists().members());
+    let count = |node: &NodeId| f64::from(load_of(*node, &slot, has_capacity(world)));
+    let capacity = |node: &NodeId| capacity_of(*node, world);
+    let mean_of =
+        |it: &dyn Fn(&NodeId) -> f64| members.iter().map(it).sum::<f64>() / members.len() as f64;
+    // The count that the busiest node would have with the mean capacity.
+    let most = members.iter().map(|it| count(it) / capacity(it)).fold(0.0, f64::max);
+    let (mean, most) = (mean_of(&count), most * mean_of(&capacity));
+    let agrees = (most - mean * load.0 as f64 / 1_000.0).abs() <= 0.05 * mean + 2.0 * mean.sqrt();
     let is_new = world.workloads().iter().any(|it| world.now().since(it.since) < SETTLED);
     match reason {
         Reason::Acts => world.is_changing(),

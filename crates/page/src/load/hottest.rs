@@ -16,15 +16,10 @@ pub struct Hottest {
 }
 
 impl Hottest {
-    /// The name of the index, if it is the key of one.
-    pub fn index(&self) -> Option<&str> {
-        index_of(&self.key)
-    }
-
     pub fn words(&self) -> String {
         let (key, nodes) = (self.key.partition_text(), counts::all(&self.nodes));
         let percent = self.percent.round().max(1.0);
-        match self.index() {
+        match index_of(&self.key) {
             Some(index) => text!(
                 "Hottest partition key of the index {index}: {key}, with {percent}% of its updates, on {nodes}.",
                 index,
@@ -43,7 +38,8 @@ impl Hottest {
     }
 }
 
-fn index_of(key: &ItemKey) -> Option<&str> {
+/// Returns the name of the index that has this entry; `None` for an item.
+pub(super) fn index_of(key: &ItemKey) -> Option<&str> {
     Some(key.table().as_str().split_once('/')?.1)
 }
 

@@ -11,7 +11,6 @@ use crate::cluster::faults::suspicion_words;
 use crate::drawing::clients::{Clients, is_load};
 use crate::drawing::geometry::{CENTRE, Point, Rect};
 use crate::drawing::picture::{Ink, width_of};
-use crate::load::traffic::is_overloaded;
 use crate::story::{Story, Tone};
 use crate::text;
 use crate::text::counts;
@@ -287,7 +286,7 @@ pub(super) fn nodes(scene: &Scene) -> Vec<NodeBox> {
             rows,
             vote: story.and_then(|story| vote(story, node)),
             load: scene.shows_load().then(|| load.share()),
-            is_overloaded: queue.is_some_and(|it| is_overloaded(it.1)),
+            is_overloaded: queue.is_some_and(|it| it.1.is_overloaded),
             standing,
             is_up: status.up,
             is_replica: replica.is_some_and(|replica| replica.place.is_some()),

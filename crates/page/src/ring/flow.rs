@@ -3,12 +3,14 @@
 //! In real time, a message is on its way for a fraction of a frame. So a dot stands for an operation that
 //! has just reached its node, and travels for a second afterwards.
 
+use std::collections::VecDeque;
+
 use super::layout::Layout;
 use crate::drawing::geometry::Point;
-use crate::load::traffic::arrivals::{Arrival, Arrivals};
-use crate::session::PageSession;
-use ringscope_engine::base::{ClientId, Duration, WorkloadId};
-use ringscope_engine::protocol::Address;
+use crate::session::{Journal, PageSession};
+use ringscope_engine::base::{ClientId, Duration, EventSeq, NodeId, VirtualTime, WorkloadId};
+use ringscope_engine::protocol::{Address, WorkOrigin};
+use ringscope_engine::sim::{Event, EventKind};
 
 const TRAVEL: Duration = Duration::from_ms(1_000);
 /// The dots for one operation and one pixel of the ring's radius. Their number grows with the square root
@@ -23,14 +25,38 @@ pub struct Dot {
     pub is_retry: bool,
 }
 
+/// A message that has reached the queue of a node.
+struct Arrival {
+    event: EventSeq,
+    at: VirtualTime,
+    node: NodeId,
+    is_retry: bool,
+}
+
+/// The arrivals whose dots may still travel.
+#[derive(Default)]
+struct Travelling(VecDeque<Arrival>);
+
+impl Journal for Travelling {
+    fn add(&mut self, &Event { seq, at, ref kind, .. }: &Event) {
+        if let EventKind::Queued { node, cost, .. }
+        | EventKind::Unserved { node, cost: Some(cost), .. } = kind
+        {
+            while self.0.pop_front_if(|it| at.since(it.at) > TRAVEL).is_some() {}
+            let is_retry = cost.origin == WorkOrigin::Retry;
+            self.0.push_back(Arrival { event: seq, at, node: *node, is_retry });
+        }
+    }
+}
+
 /// Returns the dots of this frame. `has_stations`: each stands at one of three points of its path.
 pub fn dots(session: &PageSession, layout: &Layout, has_stations: bool) -> Vec<Dot> {
     if !session.pace.follows_traffic() {
         return Vec::new();
     }
-    let (arrivals, clients) =
-        (session.journal::<Arrivals>(), ClientId::of_workload(WorkloadId(0), 0));
-    let under_way = arrivals.within(TRAVEL, session.world().now());
+    let (now, clients) = (session.world().now(), ClientId::of_workload(WorkloadId(0), 0));
+    let Travelling(arrivals) = &*session.journal();
+    let under_way = arrivals.range(arrivals.partition_point(|it| now.since(it.at) > TRAVEL)..);
     let shown = DENSITY * layout.band.0 / (under_way.len() as f64).sqrt();
     let dot = |it: &Arrival| {
         let path = layout.path(Address::Client(clients), Address::Node(it.node))?;
@@ -45,5 +71,5 @@ pub fn dots(session: &PageSession, layout: &Layout, has_stations: bool) -> Vec<D
 
 /// Returns a number from 0 to 1 that is the same in each frame, by Fibonacci hashing.
 fn lot(arrival: &Arrival) -> f64 {
-    f64::from((arrival.number as u32).wrapping_mul(0x9E37_79B9)) / f64::from(u32::MAX)
+    f64::from((arrival.event.0 as u32).wrapping_mul(0x9E37_79B9)) / f64::from(u32::MAX)
 }

@@ -1,7 +1,7 @@
 //! The queues in the boxes of nodes, while traffic flows.
 
 use super::rows::{Kind, Row};
-use crate::load::traffic::{is_flowing, is_overloaded};
+use crate::load::traffic::is_flowing;
 use crate::story::Tone;
 use crate::text;
 use crate::text::counts;
@@ -37,7 +37,7 @@ impl Queues {
     /// The rows of a node's box: its queue, and how busy the node is.
     pub(super) fn rows(&self, node: NodeId, queue: QueueStatus, is_up: bool) -> [Row; 2] {
         let busy = queue.busy_percent;
-        let (tone, texts) = match is_overloaded(queue) {
+        let (tone, texts) = match queue.is_overloaded {
             _ if !is_up => (Tone::Bad, [String::new(), text!("down").to_owned()]),
             // A small box has no other room for the length.
             true => {
@@ -73,6 +73,6 @@ pub(crate) fn length_words(queue: QueueStatus) -> String {
 /// A queue in words, for the description of its node.
 pub(super) fn words(queue: QueueStatus) -> String {
     let busy = text!("{busy}% busy", busy = queue.busy_percent);
-    let overloaded = is_overloaded(queue).then(|| text!("overloaded").to_owned());
+    let overloaded = queue.is_overloaded.then(|| text!("overloaded").to_owned());
     Vec::from_iter([length_words(queue), busy].into_iter().chain(overloaded)).join(", ")
 }

@@ -7,8 +7,6 @@ use crate::item::is_running;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::sim::{QueueStatus, World};
 
-/// A queue of this length is more than the chance meeting of a few requests.
-pub(crate) const LONG_QUEUE: u32 = 5;
 /// The time over which the speed of a device is averaged, in milliseconds.
 const AVERAGED_MS: f64 = 2_000.0;
 
@@ -25,7 +23,7 @@ pub fn has_capacity(world: &World) -> bool {
 /// Whether nodes with a capacity get the requests of a workload, or still work them off.
 pub fn is_flowing(world: &World) -> bool {
     let has_backlog = |(node, queue): (NodeId, QueueStatus)| {
-        queue.waiting >= LONG_QUEUE && is_running(world, node)
+        queue.waiting >= QueueStatus::LONG && is_running(world, node)
     };
     world.has_workload() && has_capacity(world) || queues(world).any(has_backlog)
 }

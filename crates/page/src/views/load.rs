@@ -1,11 +1,11 @@
-//! The view Load: a heat map of each node's requests over the last minute, the hottest keys, and the
+//! The view Load: a heat map of each node's load over the last minute, the hottest keys, and the
 //! balancer's decisions.
 
 use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Ink, Picture, Shape, Sheet, band, overhang, width_of};
-use crate::load::activity::{self, per_second};
+use crate::load::activity::{self, capacity_of, load_of, per_second};
 use crate::load::balancer::{Moves, Verdict, latest_verdict, times};
 use crate::load::hottest;
 use crate::load::traffic::{self, controls::overload_a_node};
@@ -16,7 +16,7 @@ use ringscope_engine::base::{Duration, NodeId, VirtualTime, heap_sort, tenths};
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::protocol::load::{Balancing, Change, OfMean, Policy, Step};
 use ringscope_engine::sim::{Keys, Workload, World};
-use ringscope_engine::travel::Activity;
+use ringscope_engine::travel::{Activity, Slot};
 
 const COLUMNS: usize = 24;
 /// Of a larger cluster, the busiest nodes are drawn: as many as fit, within these limits.
@@ -30,8 +30,9 @@ const RIGHT: f64 = 48.0;
 /// The room above it, for the label of the balancer's moves.
 const MOVES_LABEL: f64 = 16.0;
 
-/// Reads and writes per second.
+/// Reads and writes per second or, with capacities, the operations that reach each node in percent of its own.
 struct Rates {
+    are_percent: bool,
     /// Each node with a rate for each column that has begun.
     rows: Vec<(NodeId, Vec<f64>)>,
     start: VirtualTime,
@@ -51,15 +52,17 @@ impl Rates {
             points.truncate(if busy < points.len() { busy.saturating_sub(4).max(1) } else { busy });
         }
         let step = points.len().div_ceil(COLUMNS).max(2);
+        let are_percent = traffic::has_capacity(world);
         let row = |&node: &NodeId| {
-            let rate = |points: &[(ringscope_engine::travel::Slot, Duration)]| {
-                let served = points.iter().filter_map(|(slot, _)| slot.served.get(node.index()));
-                per_second(served.sum(), Duration(points.iter().map(|(_, span)| span.0).sum()))
+            let unit = if are_percent { capacity_of(node, world) / 100.0 } else { 1.0 };
+            let rate = |points: &[(Slot, Duration)]| {
+                let load = points.iter().map(|(slot, _)| load_of(node, slot, are_percent)).sum();
+                per_second(load, Duration(points.iter().map(|(_, span)| span.0).sum())) / unit
             };
             (node, points.chunks(step).map(rate).collect())
         };
         let rows = world.preference_lists().members().iter().map(row).collect();
-        Some(Self { rows, start, column: Duration(step as u64 * slot) })
+        Some(Self { are_percent, rows, start, column: Duration(step as u64 * slot) })
     }
 
     /// The columns between the start of the latest workload and the first move, if there are any.
@@ -102,7 +105,8 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let count = rates.rows.len();
     // A challenge judges the load of its whole run.
     let is_challenge = frame.scene.board.is_some();
-    let now = |row| rate_now(row, if is_challenge { &[] } else { &frame.scene.served });
+    let served: &[u32] = if rates.are_percent { &[] } else { &frame.scene.served };
+    let now = |row| rate_now(row, if is_challenge { &[] } else { served });
     let mean = rates.rows.iter().map(now).sum::<f64>() / count as f64;
     let most = rates.rows.iter().map(now).fold(0.0, f64::max);
     heap_sort(&mut rates.rows, |a, b| latest(&b.1).total_cmp(&latest(&a.1)).then(a.0.cmp(&b.0)));
@@ -116,7 +120,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     if shows_balancer {
         sheet.row(MOVES_LABEL);
     }
-    heat_map(&mut sheet, world, &rates, &frame.scene.served, &moves());
+    heat_map(&mut sheet, world, &rates, served, &moves());
     hottest(&mut sheet, session, balancing.as_ref());
     if shows_balancer {
         balancer(&mut sheet, &verdict, &moves());
@@ -134,17 +138,25 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     sheet.offers.extend(hot.map(|it| spread(&it.workload)).or(stop));
     let measured = (mean > 0.0).then(|| OfMean((1_000.0 * most / mean) as u64));
     let title = match measured {
-        // An overloaded node serves less than it gets, so its rate does not show the overload.
         _ if traffic::is_flowing(world) => traffic::status::of(session).title,
         Some(load) => text!("Busiest node: {times} × the mean", times = times(load)),
         None => activity::title(session.playing).into(),
     };
     let sentence = match count > shown {
-        true => text!("Requests/s on the {count} busiest nodes.", count = shown),
-        _ if traffic::is_flowing(world) && rates.before(&moves()).is_none() => {
-            text!("Requests/s that each node serves. An overloaded node gets more than it serves.")
-                .into()
+        true if rates.are_percent => {
+            text!(
+                "Work for the {count} busiest nodes, in percent of their capacity.",
+                count = shown
+            )
         }
+        true => text!("Requests/s on the {count} busiest nodes.", count = shown),
+        _ if rates.are_percent && rates.before(&moves()).is_some() => {
+            text!("Work in percent of the capacity, before the moves → now.").into()
+        }
+        _ if rates.are_percent => text!(
+            "Work that each node gets, in percent of its capacity. Above 100%, it is overloaded."
+        )
+        .into(),
         _ if rates.before(&moves()).is_some() => text!("Requests/s before the moves → now.").into(),
         _ => text!("Requests/s on each node. A stronger colour is a higher load.").into(),
     };
@@ -179,20 +191,25 @@ fn heat_map(sheet: &mut Sheet, world: &World, rates: &Rates, served: &[u32], mov
     let cell =
         (sheet.width - left - if before.is_some() { 2.0 * RIGHT } else { RIGHT }) / COLUMNS as f64;
     let peak = rates.rows.iter().flat_map(|(_, it)| it).fold(1.0, |peak, it| it.max(peak));
+    let peak = if rates.are_percent { 100.0 } else { peak };
     let (label_y, top) = (sheet.y - MOVES_LABEL / 2.0, sheet.y);
     let height = sheet.share(rates.rows.len(), 230.0, [20.0, 36.0]);
     for whole @ (node, row) in &rates.rows {
         let y = sheet.row(height);
         sheet.node(Point::new(14.0, y), (height * 0.46).min(13.0), *node, world.is_up(*node));
         for (at, rate) in row.iter().enumerate() {
-            let (x, share) = (left + at as f64 * cell, rate / peak);
+            let (x, share) = (left + at as f64 * cell, (rate / peak).min(1.0));
             // Squared, so that a node with a third more load than the others stands out.
             sheet.add(Shape::Heat {
                 area: band(x, x + cell - 1.0, y, height - 4.0),
                 share: share * share,
             });
         }
-        let rate = text::number(counts::short(rate_now(whole, served).round() as usize)) + "/s";
+        let rate = counts::short(rate_now(whole, served).round() as usize);
+        let rate = match rates.are_percent {
+            true => text!("{percent}%", percent = rate),
+            false => text::number(rate) + "/s",
+        };
         let old = before.clone().map(|it| counts::short(latest(&row[it]).round() as usize));
         let rate = old.map_or_else(String::new, |it| text::number(it) + " → ") + &rate;
         sheet.right(y, &rate, Ink::Strong);

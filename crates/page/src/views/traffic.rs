@@ -59,7 +59,7 @@ fn queues(sheet: &mut Sheet, frame: &Frame) {
     for (place, (status, queue)) in (0..).zip(nodes) {
         let left = f64::from(place) * width;
         sheet.node(Point::new(left + 10.0 + overhang() / 2.0, y), 9.0, status.node, status.up);
-        let ink = if traffic::is_overloaded(queue) { Ink::Bad } else { Ink::Plain };
+        let ink = if queue.is_overloaded { Ink::Bad } else { Ink::Plain };
         sheet.left(left + 22.0 + overhang(), y, &length_words(queue), ink);
     }
 }

@@ -60,7 +60,7 @@ pub(super) fn workloads(history: &History) -> String {
     }
     history.metrics().ended_workloads().for_each(|it| text += &summary(it));
     let activity = history.metrics().activity();
-    let (Slot { asked, latency, failed, mut served, retries, failed_attempts }, span) =
+    let (Slot { asked, latency, failed, mut served, retries, failed_attempts, .. }, span) =
         activity.of_late(world.now());
     if asked == 0 && latency.total() == 0 && failed == 0 {
         return text;

@@ -6,7 +6,8 @@
 use super::state::Replica;
 use crate::base::VirtualTime;
 use crate::leader::message::{Append, Call};
-use crate::protocol::{Cost, MESSAGE_LIFETIME, Reader};
+use crate::protocol::{Charge, Cost, MESSAGE_LIFETIME, Reader, WorkOrigin};
+use crate::storage::ItemKey;
 
 impl Replica {
     /// Whether it would serve a call. Sending the router elsewhere costs nothing.
@@ -15,32 +16,41 @@ impl Replica {
             && (self.leads() || !call.needs_leader())
     }
 
-    pub fn cost_of_call(&self, call: &Call, reader: &Reader<'_>) -> Cost {
-        let Some(range) = self.range().filter(|_| self.is_for(call)) else { return Cost::Free };
-        let items = call.part_in(range).map_or(0, |(ask, _)| reader.part_of(&ask).entries.len());
-        Cost::Request { operations: Cost::of_page(items), deadline: Some(call.deadline) }
+    pub fn cost_of_call(&self, call: &Call, reader: &Reader<'_>) -> Charge {
+        let Some(range) = self.range().filter(|_| self.is_for(call)) else { return Charge::Free };
+        let ask = call.part_in(range).map(|(ask, _)| ask);
+        let items = ask.as_ref().map_or(0, |ask| reader.part_of(ask).entries.len());
+        let key = ask.is_none_or(|ask| !ask.page.is_scan()).then(|| call.request.key.clone());
+        let cost = Cost { operations: Cost::of_page(items), origin: WorkOrigin::FirstAttempt, key };
+        Charge::Request { cost, deadline: Some(call.deadline) }
     }
 
     /// Notes the entries of an append that has arrived, and returns the cost of the new ones.
-    pub fn expect(&mut self, term: u64, append: &Append, now: VirtualTime) -> Cost {
+    pub fn expect(&mut self, term: u64, append: &Append, now: VirtualTime) -> Charge {
         let (accepted, expected) = ((self.term, self.memory.matched), &mut self.memory.expected);
         while let Some(first) = expected.first_entry()
             && (*first.key() <= accepted || now.since(*first.get()) > MESSAGE_LIFETIME)
         {
             first.remove();
         }
-        let mut items = 0;
+        let mut keys = Vec::new();
         for (index, entry) in (append.after.index + 1..).zip(&append.entries) {
             let is_in_log = index <= self.applied.index
                 || self.log.get(index).is_some_and(|it| it.term == entry.term);
             if expected.insert((term, index), now).is_none() && !is_in_log {
-                items += entry.content.versions().len() as u32;
+                keys.extend(entry.content.versions().iter().map(|(key, _)| key));
             }
         }
-        match append.entries.iter().any(|entry| entry.content.request().is_some()) {
-            true => Cost::Required(items),
-            false => Cost::Background(items),
+        if append.entries.iter().any(|entry| entry.content.request().is_some()) {
+            let key = keys.first().filter(|first| keys.iter().all(|key| key.is_beside(first)));
+            let batch = Cost::of_batch(keys.len(), WorkOrigin::FirstAttempt);
+            return Charge::Required(Cost { key: key.copied().cloned(), ..batch });
         }
+        let cost = |key: &ItemKey| match key.is_entry() {
+            true => Cost::of_item(key, WorkOrigin::IndexUpdate),
+            false => Cost::of_item(key, WorkOrigin::Expiry),
+        };
+        Charge::Background(keys.into_iter().map(cost).collect())
     }
 
     /// Whether all entries that it lacks up to this one have arrived, and can still be in its queue.

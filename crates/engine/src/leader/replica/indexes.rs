@@ -15,7 +15,7 @@ use crate::index::{Update, entry, updates};
 use crate::leader::context::Context;
 use crate::leader::message::{IndexUpdate, Message};
 use crate::partition::{Content, PartitionId};
-use crate::protocol::Note;
+use crate::protocol::{Cost, Note, WorkOrigin};
 use crate::ring::Token;
 use crate::storage::{Held, ItemKey, Version};
 
@@ -120,7 +120,9 @@ impl Replica {
             appended.or(cx.host.store.get(key).map(Held::stamp)) < Some(version.stamp)
                 || mutated(Mutation::LateIndexUpdateLogged)
         });
-        cx.effects.charge(cx.settings, entries.len());
+        for (key, _) in &entries {
+            cx.effects.charge(cx.settings, || Cost::of_item(key, WorkOrigin::IndexUpdate));
+        }
         leader.wait_for(self.log.last().index + 1, OnCommit::ConfirmIndex(sender, stamps));
         self.propose(Content::IndexEntries(entries), cx);
     }

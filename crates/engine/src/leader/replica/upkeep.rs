@@ -6,7 +6,7 @@ use crate::data::Expiry;
 use crate::expiry::{expired, first_expiry, just_above};
 use crate::leader::context::Context;
 use crate::partition::Content;
-use crate::protocol::{NodeSettings, Note};
+use crate::protocol::{Cost, NodeSettings, Note, WorkOrigin};
 use crate::storage::{ItemKey, Version};
 
 /// The expired items that are deleted at once.
@@ -65,7 +65,7 @@ impl Replica {
             self.takes_writes(key.position) && !leader.uncommitted.contains_key(key)
         });
         if !expired.is_empty() {
-            cx.effects.charge(cx.settings, expired.len());
+            cx.effects.charge(cx.settings, || Cost::of_batch(expired.len(), WorkOrigin::Expiry));
             self.propose(Content::Expired(expired), cx);
         }
     }

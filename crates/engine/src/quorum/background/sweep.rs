@@ -25,7 +25,7 @@ use std::sync::Arc;
 use crate::base::{Duration, Mutation, NodeId, RequestId, heap_sort, mutated};
 use crate::data::Expiry;
 use crate::expiry::{expired, is_expired, just_above};
-use crate::protocol::{Answer, Cause, Effects, Note, Tables};
+use crate::protocol::{Answer, Cause, Cost, Effects, Note, Tables, WorkOrigin};
 use crate::quorum::Node;
 use crate::quorum::replica::OnceDurable;
 use crate::storage::{Held, ItemKey, Record, RoundMark, Version};
@@ -118,7 +118,7 @@ impl Node {
                 }
             }
         }
-        effects.charge(&self.settings, batch.len());
+        effects.charge(&self.settings, || Cost::of_batch(batch.len(), WorkOrigin::Expiry));
         heap_sort(&mut batch, |one, other| one.0.cmp(&other.0));
         batch.into_iter().for_each(|(key, version)| self.sweep_away(key, &version, effects));
     }

@@ -42,7 +42,7 @@ use crate::base::{Mutation, NodeId, mutated};
 use crate::causality::Dot;
 use crate::data::{IndexSchema, TableName, TableSchema};
 use crate::index::{Update, removals, updates};
-use crate::protocol::{Cause, Effects, Note, Tables};
+use crate::protocol::{Cause, Cost, Effects, Note, Tables, WorkOrigin};
 use crate::quorum::Node;
 use crate::quorum::replica::OnceDurable;
 use crate::ring::PreferenceLists;
@@ -191,7 +191,7 @@ impl Node {
             let record = Record::Hint { owner, key, version };
             self.append(record, None, Cause::Index, OnceDurable::Nothing, effects);
         } else if self.store.would_apply(&key, &version) == Applied::Stored {
-            effects.charge(&self.settings, 1);
+            effects.charge(&self.settings, || Cost::of_item(&key, WorkOrigin::IndexUpdate));
             let record = Record::Own { key, version };
             self.append(record, None, Cause::Index, OnceDurable::Nothing, effects);
         }

@@ -26,7 +26,7 @@ pub use self::settings::{Capacity, CapacityChanges, Late, ServiceTime};
 use self::usage::{Doing, Usage};
 use super::ClusterConfig;
 use crate::base::{Distribution, Duration, Mutation, NodeId, RandomStream, VirtualTime, mutated};
-use crate::protocol::{Address, Limit, MESSAGE_LIFETIME, Message};
+use crate::protocol::{Address, Cost, Limit, MESSAGE_LIFETIME, Message};
 
 /// A message that costs operations.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -44,6 +44,13 @@ impl Work {
     pub fn has_expired(&self, at: VirtualTime) -> bool {
         at.since(self.sent_at) > MESSAGE_LIFETIME
     }
+}
+
+/// Work that a node has taken on without its queue: in the background, or because it has no capacity limit.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BackgroundWork {
+    pub node: NodeId,
+    pub cost: Cost,
 }
 
 /// Why a node has not done an operation.
@@ -95,6 +102,13 @@ pub struct QueueStatus {
     pub refused: u64,
     /// The operations that it has skipped, because they had waited for too long.
     pub skipped: u64,
+    /// Whether the node has little time to spare, and a long queue or one that turns operations away.
+    pub is_overloaded: bool,
+}
+
+impl QueueStatus {
+    /// A queue of this length is more than the chance meeting of a few requests.
+    pub const LONG: u32 = 5;
 }
 
 /// The queue of one node.
@@ -285,15 +299,46 @@ impl Queue {
     /// Returns its state, if the node has a capacity.
     pub fn status(&self, now: VirtualTime) -> Option<QueueStatus> {
         let usage = self.usage.at(now, self.rate());
+        let (capacity, busy_percent) = (self.capacity.get()?, usage.busy_percent());
         Some(QueueStatus {
-            capacity: self.capacity.get()?,
+            capacity,
             waiting: self.waiting.len() as u32,
             most_waiting: self.most_waiting,
-            busy_percent: usage.busy_percent(),
+            busy_percent,
             busy_time: usage.busy_time(),
             refused: self.refused,
             skipped: self.skipped,
+            is_overloaded: usage.doing != Doing::Paused
+                && self.is_overloaded(capacity, busy_percent),
         })
+    }
+
+    fn is_overloaded(&self, capacity: u32, busy_percent: u8) -> bool {
+        let has_work_for = |operations: u32| {
+            let first = self.waiting.iter().take(operations as usize);
+            self.waiting.len() >= QueueStatus::LONG as usize
+                && first.map(|work| u64::from(work.operations)).sum::<u64>() >= operations.into()
+        };
+        match busy_percent {
+            // A queue with a limit runs empty now and then, even if it has to turn operations away.
+            97.. if self.refused + self.skipped > 0 => true,
+            99.. => has_work_for(capacity / 4),
+            // A node with time to spare often has a shorter queue for a second.
+            80.. => has_work_for(capacity / 2),
+            _ => false,
+        }
+    }
+
+    /// Returns how long the waiting operations take, without those that will be dropped.
+    pub fn work_ahead(&self, now: VirtualTime, late: Late) -> Duration {
+        let mut end = now;
+        for work in &self.waiting {
+            let is_late = late == Late::Drop && work.deadline.is_some_and(|it| end >= it);
+            if !is_late && !work.has_expired(end + self.mean_time(work)) {
+                end = end + self.mean_time(work);
+            }
+        }
+        end.since(now)
     }
 
     /// Whether this state is valid, apart from its messages. A loaded snapshot may contain anything.

@@ -9,11 +9,11 @@ use crate::base::{
     WorkloadId,
 };
 use crate::global::Progress;
-use crate::protocol::{Address, Answer, ClientRequest, MessageKind, Note};
+use crate::protocol::{Address, Answer, ClientRequest, Cost, MessageKind, Note};
 use crate::sim::command::live_encoding;
 use crate::sim::network::faults::Loss;
 use crate::sim::time::Clock;
-use crate::sim::{ArchiveProgress, ClusterConfig, Command, Unserved};
+use crate::sim::{ArchiveProgress, BackgroundWork, ClusterConfig, Command, Unserved};
 
 /// An event, with its time and its place in the trace.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -57,6 +57,10 @@ pub enum EventKind {
         from: Address,
         to: Address,
         took: Duration,
+        /// The work that has passed no queue since the last such event, on any node. An event of its own
+        /// would change the digests of stored runs.
+        #[serde(skip)]
+        background: Vec<BackgroundWork>,
     },
     /// A message reached a node that is down. The sender is notified at `heard_at`.
     Refused {
@@ -148,7 +152,14 @@ pub enum EventKind {
     /// A request, or its response, got the fault of this `fail` or `stale` command.
     RuleActed { request: RequestId, rule: String },
     /// A message, or a node's work for itself, joined the node's queue behind so many others.
-    Queued { node: NodeId, request: Option<RequestId>, kind: MessageKind, ahead: u32 },
+    Queued {
+        node: NodeId,
+        request: Option<RequestId>,
+        kind: MessageKind,
+        ahead: u32,
+        #[serde(skip)]
+        cost: Cost,
+    },
     /// A node finished the operations for such a message, and handles it now.
     Served {
         node: NodeId,
@@ -164,6 +175,9 @@ pub enum EventKind {
         kind: MessageKind,
         waited: Duration,
         why: Unserved,
+        /// The cost of a message that was refused, and so has no event `Queued`.
+        #[serde(skip)]
+        cost: Option<Cost>,
     },
     /// The client of a request that has just failed will send it again after this pause.
     BacksOff { request: RequestId, is_write: bool, pause: Duration },

@@ -103,7 +103,7 @@ impl fmt::Display for EventKind {
             Self::WorkloadEnded { workload, asked } => {
                 write!(f, "{workload} ends after {}", counted(*asked, "request"))
             }
-            Self::Queued { node, request, kind, ahead } => {
+            Self::Queued { node, request, kind, ahead, .. } => {
                 write!(f, "{}{node} queues {kind}, {ahead} ahead", of(*request))
             }
             Self::Served { node, request, kind, waited, took } => {
@@ -113,7 +113,7 @@ impl fmt::Display for EventKind {
             Self::Unserved { node, request, kind, why: why @ Unserved::QueueFull, .. } => {
                 write!(f, "{}{node} refuses {kind}: {why}", of(*request))
             }
-            Self::Unserved { node, request, kind, waited, why } => {
+            Self::Unserved { node, request, kind, waited, why, .. } => {
                 write!(f, "{}{node} drops {kind} after {}: {why}", of(*request), waited.readable())
             }
             Self::BacksOff { request, pause, .. } => {

@@ -8,6 +8,7 @@ mod response_text;
 pub use event::{Event, EventKind};
 pub(super) use hash::TraceHash;
 
+use super::BackgroundWork;
 use crate::base::{Digest, EventSeq, VirtualTime};
 
 /// Which events a trace records.
@@ -36,6 +37,8 @@ pub struct Trace {
     /// snapshot.
     first: EventSeq,
     hash: TraceHash,
+    /// The work that the next event `Delivered` reports.
+    pub(super) background: Vec<BackgroundWork>,
 }
 
 impl Trace {
@@ -44,12 +47,13 @@ impl Trace {
     }
 
     pub(super) fn continued(mode: TraceMode, first: EventSeq, hash: TraceHash) -> Self {
-        Self { mode, events: Vec::new(), first, hash }
+        Self { mode, events: Vec::new(), first, hash, background: Vec::new() }
     }
 
     /// Returns a trace that continues this one, without its events.
     pub(super) fn clone_without_events(&self) -> Self {
-        Self::continued(self.mode, self.end(), self.hash)
+        let background = self.background.clone();
+        Self { background, ..Self::continued(self.mode, self.end(), self.hash) }
     }
 
     /// Whether events other than responses are recorded.

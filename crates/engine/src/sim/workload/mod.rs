@@ -104,6 +104,11 @@ impl Workload {
         check_range("rate", rate, 1, Self::MAX_RATE)
     }
 
+    /// Whether it is so short that it is a rush, if it runs beside another one.
+    pub fn is_short(&self) -> bool {
+        self.span.is_some_and(|span| span <= Duration::from_ms(10_000))
+    }
+
     /// Returns about how many requests it makes in a span of time.
     pub fn requests_in(&self, span: Duration) -> u64 {
         span.0.saturating_mul(self.rate.into()) / 1_000_000

@@ -87,14 +87,18 @@ impl World {
             return self.transport().refuse(id, from, node, request, kind);
         }
         let took = self.now.since(sent_at);
-        self.record_frequent(|| EventKind::Delivered {
-            message: id,
-            request,
-            kind,
-            from,
-            to,
-            took,
-        });
+        if self.trace.is_full() {
+            let background = std::mem::take(&mut self.trace.background);
+            self.record(|| EventKind::Delivered {
+                message: id,
+                request,
+                kind,
+                from,
+                to,
+                took,
+                background,
+            });
+        }
         match to {
             Address::Node(node) if !self.queues.is_empty() => {
                 self.offer(node, from, sent_at, message)
@@ -250,7 +254,7 @@ impl World {
                 Streams::of(self).on_version(node, &stored);
             }
             Effect::Work(message) => self.queues[node.index()].own.push(*message),
-            Effect::Charge(operations) => self.charge(node, operations),
+            Effect::Charge(cost) => self.charge(node, *cost),
             Effect::Leave => self.machines[node.index()].retired = Some(Retired::Left),
         }
     }

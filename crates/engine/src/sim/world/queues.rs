@@ -7,9 +7,10 @@ use super::World;
 use crate::base::{Duration, Mutation, NodeId, VirtualTime, invariant, mutated};
 use crate::data::TableName;
 use crate::protocol::{
-    Action, Address, ClientRequest, Cost, Limit, Message, NodeInput, PageRequest, Reading,
+    Action, Address, Charge, ClientRequest, Cost, Limit, Message, NodeInput, PageRequest, Reading,
+    WorkOrigin,
 };
-use crate::sim::queues::{CapacityChanges, Queue, Unserved, Waiting, Work};
+use crate::sim::queues::{BackgroundWork, CapacityChanges, Queue, Unserved, Waiting, Work};
 use crate::sim::time::ScheduledStep;
 
 impl World {
@@ -21,6 +22,12 @@ impl World {
             Some(request) if self.retrying.is_retry(request) => Waiting::Retry,
             _ => Waiting::FirstAttempt,
         })
+    }
+
+    /// Returns how long a node needs for the operations in its queue, without those that it will drop.
+    pub(crate) fn work_ahead(&self, node: NodeId) -> Duration {
+        let queue = self.queues.get(node.index());
+        queue.map_or(Duration(0), |it| it.work_ahead(self.now, self.config.capacity.late))
     }
 
     pub(super) fn set_capacity(&mut self, changes: CapacityChanges) {
@@ -69,26 +76,30 @@ impl World {
         message: Message,
     ) {
         let (now, reading) = (self.now, self.reading(node));
-        let cost = self.machines[node.index()].node.cost_of(reading, &message);
-        let (operations, deadline) = match cost {
-            Cost::Request { operations, deadline } => {
+        let (mut cost, deadline) = match self.machines[node.index()].node.cost_of(reading, &message)
+        {
+            Charge::Request { mut cost, deadline } => {
                 // Tombstones and local indexes can make a part longer than its page.
-                let operations = match operations {
-                    ..=1 => operations,
-                    _ => operations.min(self.operations_at_once()),
-                };
-                (operations, deadline.or(Some(sent_at + self.config.timeout)))
+                if cost.operations > 1 {
+                    cost.operations = cost.operations.min(self.operations_at_once());
+                }
+                (cost, deadline.or(Some(sent_at + self.config.timeout)))
             }
-            Cost::Required(operations) => (operations, None),
-            _ => return self.handle_at_once(node, from, message, cost),
+            Charge::Required(cost) => (cost, None),
+            charge => return self.handle_at_once(node, from, message, charge),
         };
-        match self.queues[node.index()].is_limited() {
-            true => self.enqueue(
-                node,
-                Work { from, message, sent_at, arrived_at: now, operations, deadline },
-            ),
-            false => self.handle_at_once(node, from, message, Cost::Free),
+        // Only clients know which of their requests are retries.
+        if cost.origin == WorkOrigin::FirstAttempt
+            && message.request.is_some_and(|request| self.retrying.is_retry(request))
+        {
+            cost.origin = WorkOrigin::Retry;
         }
+        if !self.queues[node.index()].is_limited() {
+            return self.handle_at_once(node, from, message, Charge::Background(vec![cost]));
+        }
+        let operations = cost.operations;
+        let work = Work { from, message, sent_at, arrived_at: now, operations, deadline };
+        self.enqueue(node, work, cost);
     }
 
     /// Offers a node the messages that it has just sent to itself.
@@ -101,29 +112,33 @@ impl World {
     }
 
     /// Lets a node handle a message that does not wait, and charges it as background work.
-    fn handle_at_once(&mut self, node: NodeId, from: Address, message: Message, cost: Cost) {
-        let (of_receiver, of_sender, own_part) = match cost {
-            Cost::Background(operations) => (operations, 0, None),
-            Cost::Transfer(items) => (items, items, None),
-            Cost::Move(items) => (items, items, Some(items)),
-            _ => (0, 0, None),
-        };
-        self.charge(node, of_receiver);
-        let mut backlog = self.backlog(node, own_part);
-        if let Address::Node(sender) = from {
-            self.charge(sender, of_sender);
-            if message.request.is_none() {
-                backlog = backlog.max(self.backlog(sender, own_part));
+    fn handle_at_once(&mut self, node: NodeId, from: Address, message: Message, charge: Charge) {
+        let own_part = if let Charge::Move(cost) = &charge { Some(cost.operations) } else { None };
+        match charge {
+            Charge::Background(costs) => costs.into_iter().for_each(|cost| self.charge(node, cost)),
+            Charge::Transfer(cost) | Charge::Move(cost) => {
+                if let Address::Node(sender) = from {
+                    self.charge(sender, cost.clone());
+                }
+                self.charge(node, cost);
             }
+            _ => {}
+        }
+        let mut backlog = self.backlog(node, own_part);
+        if let (Address::Node(sender), None) = (from, message.request) {
+            backlog = backlog.max(self.backlog(sender, own_part));
         }
         let reading = Reading { backlog, ..self.reading(node) };
         self.step_node_at(reading, node, NodeInput::Message { from, message });
     }
 
-    /// Adds operations to the background work of a node.
-    pub(super) fn charge(&mut self, node: NodeId, operations: u32) {
-        if operations > 0 && self.is_up(node) {
-            self.queues[node.index()].charge(operations, self.now);
+    /// Adds to the background work of a node.
+    pub(super) fn charge(&mut self, node: NodeId, cost: Cost) {
+        if cost.operations > 0 && self.is_up(node) {
+            self.queues[node.index()].charge(cost.operations, self.now);
+            if self.trace.is_full() {
+                self.trace.background.push(BackgroundWork { node, cost });
+            }
         }
     }
 
@@ -132,18 +147,19 @@ impl World {
         self.queues.get(node.index()).map_or(Duration(0), |queue| queue.backlog(self.now, most))
     }
 
-    fn enqueue(&mut self, node: NodeId, work: Work) {
+    fn enqueue(&mut self, node: NodeId, work: Work, cost: Cost) {
         let queue = &mut self.queues[node.index()];
         let (request, kind, ahead) =
             (work.message.request, work.message.body.kind(), queue.len() as u32);
         if let Some(refused) = queue.push(work, self.config.capacity.queue) {
-            self.record_unserved(node, &refused, Unserved::QueueFull);
+            let (waited, why, cost) = (Duration(0), Unserved::QueueFull, Some(cost));
+            self.record(|| EventKind::Unserved { node, request, kind, waited, why, cost });
             return self.step_node(
                 node,
                 NodeInput::NoRoom { from: refused.from, message: refused.message },
             );
         }
-        self.record_frequent(|| EventKind::Queued { node, request, kind, ahead });
+        self.record_frequent(|| EventKind::Queued { node, request, kind, ahead, cost });
         self.serve_next(node);
     }
 
@@ -218,6 +234,6 @@ impl World {
     fn record_unserved(&mut self, node: NodeId, work: &Work, why: Unserved) {
         let (request, kind) = (work.message.request, work.message.body.kind());
         let waited = self.now.since(work.arrived_at);
-        self.record(|| EventKind::Unserved { node, request, kind, waited, why });
+        self.record(|| EventKind::Unserved { node, request, kind, waited, why, cost: None });
     }
 }

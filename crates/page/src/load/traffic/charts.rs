@@ -11,7 +11,7 @@ use crate::text;
 use crate::text::counts::{self, grouped};
 use ringscope_engine::base::{Duration, VirtualTime};
 use ringscope_engine::protocol::FailureCause;
-use ringscope_engine::travel::{Activity, Slot};
+use ringscope_engine::travel::{Activity, Percentile, Slot};
 
 const SECOND: u64 = 1_000_000;
 /// The axis has this length at first, and then grows to a minute.
@@ -32,21 +32,21 @@ const P50: Pen = Pen { dash: Dash::Dotted, ..Pen::new(Ink::Strong, 1.8) };
 const P99: Pen = Pen::new(Ink::Strong, 1.6);
 const FAILURES: Pen = Pen::new(Ink::Bad, 4.0);
 
-/// The figures of the second before a time. Rates are per second, and latencies in microseconds.
+/// The figures of the second before a time. Rates are per second.
 struct Sample {
     at: VirtualTime,
     new: f64,
     attempts: f64,
     succeeded: f64,
-    p50: Option<f64>,
-    p99: Option<f64>,
+    p50: Option<Percentile>,
+    p99: Option<Percentile>,
     has_failures: bool,
     has_timeouts: bool,
 }
 
 impl Sample {
     fn of(at: VirtualTime, (slot, span): &(Slot, Duration)) -> Self {
-        let [p50, p99] = [500, 990].map(|it| slot.latency.permille(it).map(|it| it.0 as f64));
+        let [p50, p99] = [500, 990].map(|it| slot.permille(it));
         Self {
             at,
             new: per_second(slot.asked, *span),
@@ -56,7 +56,7 @@ impl Sample {
             p99,
             // While clients back off, no request has failed for good yet.
             has_failures: slot.failed > 0
-                || p50.is_none() && slot.failed_attempts.iter().next().is_some(),
+                || slot.latency.total() == 0 && slot.failed_attempts.iter().next().is_some(),
             has_timeouts: slot.failed_attempts.of(FailureCause::Timeout) > 0,
         }
     }
@@ -102,14 +102,16 @@ impl Charts {
         let rates =
             round_up(self.most(|it| Some(it.attempts.max(it.succeeded))).max(2.0), &SCALE_STEPS);
         let has_timeouts = self.samples[self.scaled_from..].iter().any(|it| it.has_timeouts);
-        let least = if has_timeouts { self.timeout.0 as f64 } else { 0.0 };
-        let latencies = round_up(self.most(|it| it.p99).max(least), &SCALE_STEPS);
+        let timeout = self.timeout.0 as f64;
+        let least = if has_timeouts { timeout } else { 0.0 };
+        let latencies = round_up(self.most(|it| took(it.p99?)).max(least), &SCALE_STEPS);
         let sign = |is_cut: &dyn Fn(&Sample) -> bool| {
             if self.samples.iter().any(is_cut) { "≥ " } else { "" }
         };
         let levels = [
             sign(&|it| it.attempts.max(it.succeeded) > rates).to_owned() + &grouped(rates as usize),
-            sign(&|it| it.p99 > Some(latencies)).to_owned()
+            sign(&|it| it.p99.is_some_and(|p99| took(p99).unwrap_or(timeout) > latencies))
+                .to_owned()
                 + &counts::span(Duration(latencies as u64)),
         ];
         let [rate_levels, latency_levels] = levels.clone().map(|it| ["0".to_owned(), it]);
@@ -136,8 +138,10 @@ impl Charts {
             [("p50", P50), ("p99", P99)].into_iter().chain(failures),
         );
         let lower = Plot::indented(sheet, left, 0.44 * height, &latency_levels);
-        self.line(sheet, &lower, P50, |it| Some(it.p50? / latencies));
-        self.line(sheet, &lower, P99, |it| Some(it.p99? / latencies));
+        // A timeout is slower than any success, so it is at the top.
+        let height = |percentile| took(percentile).map_or(1.0, |it| it / latencies);
+        self.line(sheet, &lower, P50, |it| it.p50.map(height));
+        self.line(sheet, &lower, P99, |it| it.p99.map(height));
         self.line(sheet, &lower, FAILURES, |it| it.has_failures.then_some(1.0));
         lower.ticks(sheet, &self.ticks());
 
@@ -207,10 +211,21 @@ impl Charts {
         for it in self.samples.iter().rev().step_by(every).rev() {
             let [new, attempts, succeeded] =
                 [it.new, it.attempts, it.succeeded].map(|it| grouped(it.round() as usize));
-            let [p50, p99] = [it.p50, it.p99]
-                .map(|it| it.map_or("–".into(), |it| counts::span(Duration(it as u64))));
+            let [p50, p99] = [it.p50, it.p99].map(|it| match it {
+                Some(Percentile::Took(latency)) => counts::span(latency),
+                Some(Percentile::TimedOut) => text!("timed out").into(),
+                None => "–".into(),
+            });
             sheet.facts.add(&[&seconds(it.at), &new, &attempts, &succeeded, &p50, &p99]);
         }
+    }
+}
+
+/// Returns a latency in microseconds; `None` for a timeout.
+fn took(percentile: Percentile) -> Option<f64> {
+    match percentile {
+        Percentile::Took(latency) => Some(latency.0 as f64),
+        Percentile::TimedOut => None,
     }
 }
 

@@ -1,7 +1,7 @@
 //! The controls of traffic. Each is an [`Offer`]: commands, which can be shared, undone and replayed.
 
 use super::limit::{self, CAPACITY};
-use super::{has_capacity, is_short, target};
+use super::{has_capacity, target};
 use crate::drawing::picture::Offer;
 use crate::session::PageSession;
 use crate::text;
@@ -36,7 +36,7 @@ impl Slider {
     /// Overload begins in its middle, unless a command has set a rate beyond its end.
     pub fn of(world: &World) -> Option<Self> {
         let running = main_workload(world)?;
-        let steady = world.workloads().into_iter().filter(|it| !is_short(&it.workload));
+        let steady = world.workloads().into_iter().filter(|it| !it.workload.is_short());
         let others = steady.filter(|it| it.id != running.id).map(|it| it.workload.rate).sum();
         let full = limit::of_members(world, &running.workload);
         let (rate, step) = (others + running.workload.rate, step(full));
@@ -58,7 +58,7 @@ impl Slider {
 
 /// Returns the workload that the controls act on: the latest one that is no rush.
 pub(super) fn main_workload(world: &World) -> Option<&Running> {
-    world.workloads().into_iter().max_by_key(|it| (!is_short(&it.workload), it.since))
+    world.workloads().into_iter().max_by_key(|it| (!it.workload.is_short(), it.since))
 }
 
 /// Returns a power of ten that gives the slider between 12 and 120 positions.
@@ -110,7 +110,7 @@ pub fn send_writes(session: &PageSession) -> Option<Offer> {
 fn calm(title: &str, world: &World, workload: Workload) -> Offer {
     let Workload { span, reads, table, .. } = &workload;
     // Two of the reader's tables can only be compared at the same rate.
-    let is_alike = |it: &&Workload| target::is_stored(it) && it.reads == *reads && !is_short(it);
+    let is_alike = |it: &&Workload| target::is_stored(it) && it.reads == *reads && !it.is_short();
     let mut earlier =
         world.run().iter().rev().take(LOOKED_BACK).filter(|_| target::is_stored(&workload));
     let rate = earlier.find_map(|it| Some(it.command.workload().filter(is_alike)?.rate));

@@ -1,6 +1,5 @@
 //! The marks on the time axis of the charts: what the reader and the balancer have done.
 
-use super::is_short;
 use crate::load::balancer::{Moves, move_label};
 use crate::session::PageSession;
 use crate::text;
@@ -8,7 +7,9 @@ use crate::text::counts::grouped;
 use ringscope_engine::base::{Duration, VirtualTime};
 use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::ring::{Change, OperatorRequest};
-use ringscope_engine::sim::{Capacity, Command, Keys, Late, Retries, RunStep, Workload, World};
+use ringscope_engine::sim::{
+    CapacityChanges, Command, Keys, Late, Retries, RunStep, Workload, World,
+};
 
 /// The changes of the rate that follow each other within this time are one move of the slider.
 const ONE_MOVE: Duration = Duration::from_ms(700);
@@ -23,20 +24,21 @@ pub(super) struct Mark {
 /// Returns the marks after a time, the latest of the reader's first.
 pub(super) fn since(session: &PageSession, from: VirtualTime) -> Vec<Mark> {
     let (mut steps, mut marks) = (session.world().run().iter().rev(), Vec::new());
-    let (mut next_rate, mut resumed) = (None::<VirtualTime>, Vec::new());
+    let (mut next_rate, mut pause_ends) = (None::<VirtualTime>, Vec::new());
     while let Some(RunStep { at, command, .. }) = steps.next().filter(|it| it.at > from) {
         let is_passing = matches!(command, Command::SetRate(..))
             && next_rate.replace(at).is_some_and(|next| next.since(at) < ONE_MOVE);
         let span = match command {
-            Command::Resume(node) => {
-                resumed.push((node, at));
-                continue;
+            // A paused node that crashes is no longer paused.
+            Command::Resume(node) | Command::Crash(node) | Command::Wipe(node) => {
+                pause_ends.push((node, at));
+                None
             }
             Command::Pause(node) => {
-                let end = resumed.iter().rfind(|it| it.0 == node);
+                let end = pause_ends.iter().rfind(|it| it.0 == node);
                 Some(end.map_or(session.world().now(), |it| it.1).since(at))
             }
-            _ => command.workload().filter(|it| is_short(it)).and_then(|it| it.span),
+            _ => command.workload().filter(|it| it.is_short()).and_then(|it| it.span),
         };
         let words = words(&command, steps.clone().map(|it| it.command), session.world());
         marks.extend(words.filter(|_| !is_passing).map(|words| Mark { at, span, words }));
@@ -51,7 +53,7 @@ pub(super) fn since(session: &PageSession, from: VirtualTime) -> Vec<Mark> {
 pub(super) fn had_rush(world: &World) -> bool {
     let is_rush = |step: RunStep| match step.command {
         Command::SetRate(..) => Some(false),
-        command => command.workload().filter(|it| is_short(it)).map(|_| true),
+        command => command.workload().filter(|it| it.is_short()).map(|_| true),
     };
     // A server's log can be long.
     world.run().iter().rev().take(50).find_map(is_rush).unwrap_or(false)
@@ -69,7 +71,7 @@ fn start_of(command: Command) -> Option<(Workload, Retries)> {
 fn steady_rate(command: Command) -> Option<u32> {
     match command {
         Command::SetRate(_, rate) => Some(rate),
-        command => command.workload().filter(|it| !is_short(it)).map(|it| it.rate),
+        command => command.workload().filter(|it| !it.is_short()).map(|it| it.rate),
     }
 }
 
@@ -84,7 +86,7 @@ fn words(
         let has_new_rate = earlier.clone().find_map(steady_rate) != Some(workload.rate);
         let before = earlier.find_map(start_of)?;
         return Some(match () {
-            () if is_short(&workload) => text!("rush").into(),
+            () if workload.is_short() => text!("rush").into(),
             () if workload.table != before.0.table => workload.table.to_string(),
             () if has_new_rate => rate(workload.rate),
             () if workload.reads != before.0.reads => match workload.reads {
@@ -99,9 +101,10 @@ fn words(
     }
     Some(match *command {
         Command::SetRate(_, to) => rate(to),
-        Command::Crash(node) => text!("{node} down", node),
+        Command::Crash(node) | Command::Wipe(node) => text!("{node} down", node),
         Command::Pause(node) => text!("{node} paused", node),
         Command::Restart(node) => text!("{node} back", node),
+        Command::Slow { node, by: Duration(0) } => text!("{node} at full speed", node),
         Command::Slow { node, .. } => text!("{node} slowed", node),
         Command::Split(_) => text!("network partition").into(),
         Command::Heal => text!("healed").into(),
@@ -111,7 +114,7 @@ fn words(
         }
         Command::SetCapacity(changes) => match changes.operations {
             Some(capacity) => text!("capacity {capacity}", capacity),
-            None => queue_words(Capacity::default().with(changes)),
+            None => queue_words(changes),
         },
         Command::ChangeTopology(OperatorRequest::Change(
             Change::Add { node, .. } | Change::Join { node, .. },
@@ -153,10 +156,11 @@ fn retry_words(retries: Retries) -> &'static str {
     }
 }
 
-fn queue_words(capacity: Capacity) -> String {
-    match capacity.queue.get() {
-        _ if capacity.late == Late::Drop => text!("drop late").into(),
-        Some(most) => text!("queue ≤ {most}", most),
-        None => text!("no queue limit").into(),
+fn queue_words(changes: CapacityChanges) -> String {
+    match changes.queue.map(|limit| limit.get()) {
+        _ if changes.late == Some(Late::Drop) => text!("drop late").into(),
+        Some(Some(most)) => text!("queue ≤ {most}", most),
+        Some(None) => text!("no queue limit").into(),
+        None => text!("new setting").into(),
     }
 }

@@ -1,31 +1,29 @@
 //! The status of traffic: the result of its requests, and the cause.
 
-use super::overload::{Cause, Demand, Others, Overload, is_fast};
-use super::{is_overloaded, queues};
+use super::{marks, queues};
 use crate::item::is_running;
-use crate::load::balancer;
+use crate::load::{balancer, hottest};
 use crate::session::PageSession;
 use crate::story::{Status, Tone};
 use crate::text;
 use crate::text::counts::{self, grouped};
-use ringscope_engine::base::NodeId;
+use ringscope_engine::base::{Duration, NodeId};
 use ringscope_engine::protocol::FailureCause;
 use ringscope_engine::sim::{QueueStatus, World};
-use ringscope_engine::travel::Slot;
+use ringscope_engine::travel::{Metrics, OtherNodes, Overload, OverloadCause, Slot, Strain};
 
 pub fn of(session: &PageSession) -> Status {
-    let world = session.world();
+    let (world, metrics) = (session.world(), session.history().metrics());
     if !world.has_workload() {
         let detail = text!("The nodes still work off their queues.");
         return Status::new(Tone::Plain, text!("Traffic has stopped"), detail);
     }
-    let slot = session.history().metrics().activity().of_late(world.now()).0;
+    let slot = metrics.activity().of_late(world.now()).0;
     let running = Vec::from_iter(queues(world).filter(|it| is_running(world, it.0)));
-    let overload = Overload::of(session);
-    let has_overload = overload.is_some() || running.iter().any(|it| is_overloaded(it.1));
-    let (tone, title) = result(&slot, has_overload, world);
+    let overload = Overload::of(world, metrics);
+    let (tone, title) = result(&slot, overload.is_some(), world);
     let detail = balancer::latest_move(session)
-        .or_else(|| overload.map(with_overload))
+        .or_else(|| overload.map(|it| with_overload(it, world, metrics)))
         .unwrap_or_else(|| without_overload(world, &slot, &running));
     Status::new(tone, title, detail)
 }
@@ -44,7 +42,7 @@ fn result(slot: &Slot, has_overload: bool, world: &World) -> (Tone, String) {
         (Tone::Bad, text!("{percent}% of the requests fail", percent))
     } else if has_failed_attempts {
         (Tone::Warn, text!("Some requests need retries").into())
-    } else if !is_fast(slot, world) {
+    } else if !slot.is_fast(world) {
         (Tone::Warn, text!("Requests succeed, but slowly").into())
     } else {
         (if has_overload { Tone::Warn } else { Tone::Good }, text!("All requests succeed").into())
@@ -79,62 +77,83 @@ fn without_overload(world: &World, slot: &Slot, running: &[(NodeId, QueueStatus)
     }
 }
 
-/// Says why queues are long.
-fn with_overload(Overload { nodes, cause }: Overload) -> String {
-    let nodes = counts::names(&nodes);
-    match cause {
-        Cause::Backlog(seconds) => draining(seconds),
-        Cause::RingChanged => text!(
-            "The ring has changed, so nodes discard their queues, and open requests begin again."
-        )
-        .into(),
-        Cause::Rush => {
-            text!("The rush brings more work than the nodes can do, so their queues grow.").into()
-        }
-        Cause::Unmeasured(longest) => {
-            text!(
-                "Up to {count} operations wait at {nodes}.",
-                count = grouped(longest as usize),
-                nodes
-            )
-        }
-        Cause::Retries { follows_rush: true } => {
-            text!("The rush is over, but retries keep the queues full.").into()
-        }
-        Cause::Retries { .. } => {
-            text!("Retries keep the queues full. New requests alone would fit.").into()
-        }
-        Cause::Hidden => {
+/// Says why nodes are overloaded.
+fn with_overload(overload: Overload, world: &World, metrics: &Metrics) -> String {
+    let nodes = counts::names(&overload.nodes);
+    match overload.cause {
+        _ if overload.is_hidden(world, metrics) => {
             text!(
                 "The queue of {nodes} is long, but a quorum of other replicas responds first.",
                 nodes
             )
         }
-        Cause::HotKey(hot) => match hot.index() {
+        OverloadCause::HotKey(key) => match hottest::index_of(&key) {
             Some(index) => text!(
                 "The hot key {key} of the index {index} overloads {nodes}.",
-                key = hot.key.partition_text(),
+                key = key.partition_text(),
                 index,
                 nodes
             ),
             None => text!(
-                "One hot key overloads {nodes}. Other nodes cannot help with that key.",
+                "The hot key {key} overloads {nodes}. Other nodes cannot help with that key.",
+                key = key.partition_text(),
                 nodes
             ),
         },
-        Cause::IndexUpdates => {
+        OverloadCause::SlowNode(strain) => with_strain(nodes, strain, None),
+        OverloadCause::TooLittleCapacity(strain, others) => {
+            with_strain(nodes, strain, Some(others))
+        }
+        OverloadCause::Rush => {
+            text!("The rush brings more work than the nodes can do, so their queues grow.").into()
+        }
+        OverloadCause::Retries if marks::had_rush(world) => {
+            text!("The rush is over, but retries keep the queues full.").into()
+        }
+        OverloadCause::Retries => {
+            text!("Retries keep the queues full. New requests alone would fit.").into()
+        }
+        OverloadCause::Hints => {
+            text!("Hints for other nodes overload {nodes}. New requests alone would fit.", nodes)
+        }
+        OverloadCause::IndexUpdates { hot_key: Some(key) } => text!(
+            "Index updates overload {nodes}. Most are for the hot key {key} of the index {index}.",
+            nodes,
+            key = key.partition_text(),
+            index = hottest::index_of(&key).unwrap_or_default()
+        ),
+        OverloadCause::IndexUpdates { hot_key: None } => {
             text!("Writes and their index updates take all the time of {nodes}.", nodes)
         }
-        Cause::Demand(demand, others) => with_demand(nodes, demand, others),
+        OverloadCause::RingChanged => text!(
+            "The ring has changed, so nodes discard their queues, and open requests begin again."
+        )
+        .into(),
+        OverloadCause::Backlog(time) => draining(time),
+        OverloadCause::NotKnown => {
+            let lengths = overload.nodes.iter().filter_map(|it| Some(world.queue(*it)?.waiting));
+            let count = grouped(lengths.max().unwrap_or(0) as usize);
+            text!("Up to {count} operations wait at {nodes}.", count, nodes)
+        }
     }
 }
 
-fn with_demand(nodes: String, Demand { first, capacity, .. }: Demand, others: Others) -> String {
+/// `others` is `None` if the nodes are slower than the others.
+fn with_strain(nodes: String, strain: Strain, others: Option<OtherNodes>) -> String {
+    let (first, capacity) = (strain.demand, f64::from(strain.capacity));
     // The last digit would be chance.
     let step = if first < 50.0 { 1.0 } else { 10.0 };
     let rounded = (first / step).round() * step;
     let is_close = rounded < capacity;
     let [demand, capacity] = [rounded, capacity].map(|it| grouped(it as usize));
+    let Some(others) = others else {
+        return text!(
+            "{nodes}: about {demand} operations/s for a capacity of {capacity}. Other nodes are faster.",
+            nodes,
+            demand,
+            capacity
+        );
+    };
     match others {
         _ if is_close => text!(
             "{nodes}: about {demand} operations/s, so close to the capacity of {capacity} that queues stay long.",
@@ -142,26 +161,26 @@ fn with_demand(nodes: String, Demand { first, capacity, .. }: Demand, others: Ot
             demand,
             capacity
         ),
-        Others::None => {
+        OtherNodes::None => {
             text!(
                 "Each node gets about {demand} operations/s, and can do {capacity}.",
                 demand,
                 capacity
             )
         }
-        Others::Full => text!(
+        OtherNodes::Full => text!(
             "{nodes}: about {demand} operations/s for a capacity of {capacity}. Other nodes have little room.",
             nodes,
             demand,
             capacity
         ),
-        Others::HaveRoom => text!(
+        OtherNodes::HaveRoom => text!(
             "{nodes}: about {demand} operations/s for a capacity of {capacity}. Other nodes have room.",
             nodes,
             demand,
             capacity
         ),
-        Others::HaveLessOfRing(percent) => text!(
+        OtherNodes::HaveLessOfRing(percent) => text!(
             "{node} has {percent}% of the ring, and gets about {demand} operations/s for a capacity of {capacity}.",
             node = nodes,
             percent,
@@ -171,7 +190,8 @@ fn with_demand(nodes: String, Demand { first, capacity, .. }: Demand, others: Ot
     }
 }
 
-fn draining(seconds: f64) -> String {
+fn draining(time: Duration) -> String {
+    let seconds = time.0.max(1) as f64 / 1e6;
     let step = if seconds < 5.0 { 1.0 } else { 5.0 };
     let seconds = ((seconds / step).ceil() * step) as u32;
     text!(

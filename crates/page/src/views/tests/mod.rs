@@ -126,7 +126,7 @@ fn assert_shows(picture: &Picture, wanted: &str) {
 
 /// The other cells of the row of facts that begins with this name.
 #[track_caller]
-fn facts(picture: &Picture, name: impl ToString) -> &[String] {
+pub(crate) fn facts(picture: &Picture, name: impl ToString) -> &[String] {
     let row = picture.facts.rows.iter().find(|row| row[0] == name.to_string());
     &row.unwrap_or_else(|| panic!("{} is not in {:?}", name.to_string(), picture.facts))[1..]
 }

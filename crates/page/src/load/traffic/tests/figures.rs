@@ -5,16 +5,17 @@ use crate::load::activity::summaries;
 use crate::load::balancer::latest_verdict;
 use crate::load::traffic::limit;
 use crate::sweep::Sweep;
-use ringscope_engine::base::RandomStream;
+use ringscope_engine::base::{Duration, RandomStream};
+use ringscope_engine::travel::{Overload, OverloadCause, Percentile};
 
-fn session_of(script: &str) -> PageSession {
+pub(super) fn session_of(script: &str) -> PageSession {
     let mut session = opening::session();
     script.lines().for_each(|line| session.act_and_wait(line).unwrap());
     session
 }
 
 /// Returns the number that follows these words.
-fn figure(text: &str, words: &str) -> Option<f64> {
+pub(super) fn figure(text: &str, words: &str) -> Option<f64> {
     text.split_once(words)?.1.split(' ').next()?.trim_end_matches(['.', ',']).parse().ok()
 }
 
@@ -30,7 +31,7 @@ fn check_words(session: &PageSession, case: &str) {
     }
     if let Some((nodes, _)) = status.detail.split_once(": about ") {
         let capacity = figure(&status.detail, "capacity of ");
-        let is_right = |it| is_overloaded(queue(it)) && capacity == Some(queue(it).capacity.into());
+        let is_right = |it| queue(it).is_overloaded && capacity == Some(queue(it).capacity.into());
         assert!(nodes.split(", ").all(is_right), "{all}");
     }
     if verdict.contains("Only more capacity") {
@@ -121,4 +122,67 @@ fn after_a_storm_the_scales_recover_and_a_summary_stays() {
         all.len() == 2 && all.iter().all(|it| it.contains("Failed: ") && it.contains("p99")),
         "{all:?}"
     );
+}
+
+#[test]
+fn a_slow_node_is_the_cause_at_that_node_alone() {
+    let session = session_of(
+        "cluster nodes=3 r=3 capacity=100\ncapacity C 30\nworkload rate=50 reads=100\nrun 20s",
+    );
+    assert_status(&session, Tone::Bad, "for a capacity of 30. Other nodes are faster.");
+    let (world, metrics) = (session.world(), session.history().metrics());
+    let [of_a, of_c] = [0, 2].map(|node| Overload::of_node(world, metrics, NodeId(node)));
+    assert_eq!([of_a, of_c], [None, Overload::of(world, metrics)]);
+}
+
+#[test]
+fn hints_are_the_cause_at_a_node_whose_own_writes_would_fit() {
+    let session = session_of(
+        "cluster nodes=7 n=2 r=1 w=1 vnodes=6 capacity=15 timeout=2s seed=3
+        slow C 1500ms\nworkload rate=34 reads=0 items=60\nrun 120s",
+    );
+    let of_node =
+        |node| Overload::of_node(session.world(), session.history().metrics(), NodeId(node));
+    assert!((0..7).filter_map(of_node).any(|it| it.cause == OverloadCause::Hints));
+}
+
+#[test]
+fn a_paused_node_is_not_overloaded_whatever_its_queue() {
+    let mut session = storm();
+    session.act("pause E").unwrap();
+    play(&mut session, 1);
+    let queue = session.world().queue(NodeId(4)).unwrap();
+    assert!(queue.waiting > 100 && !queue.is_overloaded, "{queue:?}");
+}
+
+#[test]
+fn p99_does_not_fall_when_requests_time_out() {
+    let session = session_of(
+        "cluster nodes=4 n=1 r=1 w=1 capacity=100\nworkload rate=150 reads=100 hot=92/0\nrun 20s",
+    );
+    let slot = session.history().metrics().activity().of_late(session.world().now()).0;
+    assert!(slot.latency.total() > 0 && slot.permille(990) == Some(Percentile::TimedOut));
+    let chart = picture_of(Kind::Traffic, &session, [420.0, 400.0]).unwrap();
+    assert_eq!(crate::views::tests::facts(&chart, "20 s")[3..], ["timed out"; 2]);
+}
+
+#[test]
+fn the_end_of_a_fault_is_not_marked_as_its_start() {
+    let mut session = sending(opening::flights());
+    for line in ["slow D 20ms", "slow D 0ms", "pause C", "crash C", "set late=serve"] {
+        session.act(line).unwrap();
+        session.act("run 2s").unwrap();
+    }
+    let marks = crate::load::traffic::marks::since(&session, VirtualTime(1_000_000));
+    let words = Vec::from_iter(marks.iter().rev().map(|mark| mark.words.as_str()));
+    assert_eq!(words, ["D slowed", "D at full speed", "C paused", "C down", "new setting"]);
+    assert_eq!(marks[2].span, Some(Duration::from_ms(2_000)));
+}
+
+#[test]
+fn the_results_of_traffic_leave_out_the_writes_before_it() {
+    let session = sending(session_of("table Chat id\nfill Chat 50"));
+    let all = session.history().metrics();
+    let traffic = all.since(all.before_traffic().unwrap());
+    assert!(all.writes.total() >= 50 && traffic.writes.total() == 0 && traffic.reads.total() > 0);
 }

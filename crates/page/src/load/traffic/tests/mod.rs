@@ -1,10 +1,11 @@
 //! Traffic as a reader uses it: by its controls, in frames of real time.
 
+mod audit;
 mod figures;
 mod own_table;
 
 use super::controls::{self, Slider};
-use super::{is_flowing, is_overloaded};
+use super::is_flowing;
 use crate::drawing::geometry::Rect;
 use crate::drawing::picture::Offer;
 use crate::load::comparison::Draft;
@@ -69,7 +70,7 @@ fn assert_status(session: &PageSession, tone: Tone, words: &str) {
 
 fn overloaded(session: &PageSession) -> usize {
     let nodes = session.world().node_statuses();
-    nodes.iter().filter(|it| it.queue.is_some_and(is_overloaded)).count()
+    nodes.iter().filter(|it| it.queue.is_some_and(|queue| queue.is_overloaded)).count()
 }
 
 fn chart_texts(session: &PageSession) -> Vec<String> {
@@ -220,7 +221,7 @@ fn a_hot_key_is_named_as_the_cause() {
     choose(&mut session, "One hot key");
     session.act("workload set rate=130").unwrap();
     play(&mut session, 12);
-    assert_status(&session, Tone::Bad, "One hot key overloads");
+    assert_status(&session, Tone::Bad, "The hot key k0001 overloads");
     assert_eq!(overloaded(&session), 3);
 }
 

@@ -1,6 +1,7 @@
 //! Traffic on a table that the reader has made.
 
 use super::*;
+use crate::drawing::picture::Shape;
 use crate::load::hottest;
 use crate::load::traffic::target;
 
@@ -36,7 +37,7 @@ fn both_designs_show_their_hot_room() {
         session.act("workload set rate=75").unwrap();
         let is_named = |_| {
             play(&mut session, 1);
-            status(&session).detail.starts_with("The hot key room-1 of the index by-room overloads")
+            status(&session).detail.ends_with("for the hot key room-1 of the index by-room.")
         };
         assert!((0..10).any(is_named), "{cluster}: {:?}", status(&session));
 
@@ -50,6 +51,23 @@ fn both_designs_show_their_hot_room() {
         assert!(session.partition().is_none_or(|it| it.table.as_str() == "Rooms"));
         assert_eq!(misdrawn(&session, &Scene::of(&session)), [""; 0]);
     }
+}
+
+/// A query costs three operations, so the replicas of the hot room get more than they can do.
+#[test]
+fn a_hot_room_is_named_for_as_long_as_its_queues_grow() {
+    let mut session = sending(figures::session_of(
+        "cluster\ntable Chat room sent\nfill Chat 600 'room=choice 20 60%, sent=time'",
+    ));
+    for _ in 0..4 {
+        session.act("run 10s").unwrap();
+        assert_status(&session, Tone::Bad, "The hot key room-1 overloads");
+    }
+    let view = picture_of(Kind::Load, &session, [420.0, 400.0]).unwrap();
+    let figures = view.texts().filter_map(|it| it.strip_suffix('%')?.parse::<u32>().ok());
+    assert_eq!(figures.filter(|percent| *percent > 100).count(), overloaded(&session));
+    let is_full = |it: &&Shape| matches!(it, Shape::Heat { share: 1.0, .. });
+    assert!(view.shapes.iter().filter(is_full).count() >= 12 * overloaded(&session));
 }
 
 #[test]
