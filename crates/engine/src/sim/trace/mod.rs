@@ -11,7 +11,7 @@ pub(super) use hash::TraceHash;
 
 use std::sync::Arc;
 
-use super::GivenCommand;
+use super::{BackgroundWork, GivenCommand};
 use crate::base::{Digest, EventSeq, NodeId, VirtualTime};
 use crate::protocol::Address;
 
@@ -48,6 +48,8 @@ pub struct Trace {
     /// snapshot.
     first: EventSeq,
     hash: TraceHash,
+    /// The work that the next event `Delivered` reports.
+    pub(super) background: Vec<BackgroundWork>,
 }
 
 impl Trace {
@@ -56,12 +58,13 @@ impl Trace {
     }
 
     pub(super) fn continued(mode: TraceMode, first: EventSeq, hash: TraceHash) -> Self {
-        Self { mode, events: Vec::new(), first, hash }
+        Self { mode, events: Vec::new(), first, hash, background: Vec::new() }
     }
 
     /// Returns a trace that continues this one, without its events.
     pub(super) fn clone_without_events(&self) -> Self {
-        Self::continued(self.mode, self.end(), self.hash)
+        let background = self.background.clone();
+        Self { background, ..Self::continued(self.mode, self.end(), self.hash) }
     }
 
     /// Whether events other than responses are recorded.
