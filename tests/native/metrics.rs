@@ -21,8 +21,6 @@ fn a_read_that_misses_an_acknowledged_write_is_stale() {
         "{MISSED}\nput T k '{{}}' w=1\ncrash A\nrestart B C\nget T k r=1\nrun"
     ));
     assert_eq!((stale.reads.total(), stale.stale), (1, 1));
-    let is_stale = |number| stale.is_stale(ringscope::base::RequestId(number));
-    assert!(is_stale(2) && !is_stale(1));
     let fresh = metrics_of(&format!("{MISSED}\nput T k '{{}}' w=1\nrestart B C\nget T k r=3\nrun"));
     assert_eq!((fresh.reads.total(), fresh.stale), (1, 0));
 }
@@ -72,4 +70,30 @@ fn work_is_counted_where_it_is_done() {
     assert_eq!(metrics.writes.latency.total(), 1);
     let since = metrics.since(&metrics);
     assert_eq!((since.writes.total(), since.reads.total()), (0, 0));
+}
+
+#[test]
+fn a_write_is_lost_by_its_timestamp_or_with_its_last_copy() {
+    let lost = |script: &str| {
+        let opening =
+            "cluster nodes=3 network=ideal handoff=off\nrun 60s\nput T k '{\"v\":1}' via=A\nrun";
+        metrics_of(&format!("{opening}\n{}\nrun", script.replace("; ", "\n"))).lost_writes
+    };
+    assert_eq!(lost("clock B skew='-30s'; put T k '{}' via=B; put T k '{}' via=B"), 2);
+    assert_eq!(lost("split B; put T k '{}' via=B w=1; wipe B"), 1);
+    // Another replica has it.
+    assert_eq!(lost("put T k '{}' via=B; wipe B"), 0);
+    // It was never acknowledged.
+    assert_eq!(lost("split B; put T k '{}' via=B; wipe B"), 0);
+    // Writes that overlap have no order.
+    let overlapping =
+        "clock B skew='-500ms'; run 1s; put T k '{}' via=A wait=false; put T k '{}' via=B";
+    assert_eq!(lost(overlapping), 0);
+}
+
+#[test]
+fn a_scan_can_be_stale_but_is_no_get() {
+    let script = format!("{MISSED}\nput T k '{{}}' w=1\ncrash A\nrestart B C\nscan T\nrun");
+    let metrics = metrics_of(&script);
+    assert_eq!((metrics.stale, metrics.stale_gets), (1, 0));
 }

@@ -3,6 +3,8 @@
 //!
 //! A request that is retried counts once, and its latency runs from its first attempt to its success.
 
+use std::sync::Arc;
+
 use super::activity::{Activity, FailedAttempts};
 use super::histogram::Histogram;
 use super::summaries::{self, Summaries, WorkloadSummary};

@@ -186,7 +186,7 @@ mod tests {
     use super::*;
     use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, with_mutation};
     use ringscope_engine::protocol::MessageKind;
-    use ringscope_engine::sim::{ClusterConfig, EventKind, Guarantees};
+    use ringscope_engine::sim::{ClusterConfig, EventKind};
 
     /// C misses a transaction's lock of x, and coordinates a put of x. Then y is written, and only
     /// after that the transaction locks y. Random runs meet this too rarely for a test.

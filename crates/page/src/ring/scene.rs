@@ -20,11 +20,11 @@ use crate::session::selection::Selection;
 use crate::session::{Board, Guide, PageSession, Shows, Tool};
 use crate::story::Story;
 use crate::text;
-use ringscope_engine::base::{ClientId, NodeId, RequestId, WorkloadId};
+use ringscope_engine::base::{ClientId, NodeId, WorkloadId};
 use ringscope_engine::index;
 use ringscope_engine::partition::{PartitionId, ReplicaRole};
 use ringscope_engine::protocol::load::Policy;
-use ringscope_engine::protocol::{Answer, Capability, Note};
+use ringscope_engine::protocol::{Capability, Note};
 use ringscope_engine::ring::{
     Change, Epoch, PreferenceLists, SearchStep, TopologyChange, Verdict, Vnode,
 };

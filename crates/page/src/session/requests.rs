@@ -132,7 +132,7 @@ impl Requests {
     pub fn keep_complete(&mut self, branch: BranchId, now: EventSeq) {
         let later = self.later.take().filter(|(of, _)| *of == branch);
         let mut all = later.map(|(_, stories)| stories).unwrap_or_default();
-        for story in self.stories.drain(..).filter(Story::is_over) {
+        for story in self.stories.drain(..).filter(|it| it.is_over()) {
             match all.iter_mut().find(|it| it.first == story.first) {
                 Some(known) if known.last < story.last => *known = story,
                 Some(_) => {}

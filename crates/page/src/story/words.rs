@@ -258,7 +258,7 @@ impl Story {
 }
 
 /// Describes the replicas that a read repair has updated, and those that it has not updated yet.
-fn repair_words(Repair { replicas, blocking, done }: &Repair) -> [Option<String>; 2] {
+fn repair_words(Repair { replicas, blocking, done, .. }: &Repair) -> [Option<String>; 2] {
     let updated = listed(done.iter().copied()).map(|(nodes, _)| match blocking {
         Some(needed) => text!(
             "Read repair updated {nodes} before the response, so that {needed} replicas have this \

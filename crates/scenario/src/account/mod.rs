@@ -265,6 +265,12 @@ impl Account {
             }
             Note::Voted { replica, vote, stamp, have, needed, .. } => {
                 (self.have, self.needed) = (*have, *needed);
+                // A node that has become a replica since the request began.
+                if self.ballots.iter().all(|it| it.replica != *replica && it.owner != *replica)
+                    && self.fallbacks.iter().all(|it| it.fallback != *replica)
+                {
+                    self.ballots.push(ReplicaVote::new(*replica));
+                }
                 let missed = if let QuorumState::Missed { failure, .. } = self.standing {
                     Some(failure)
                 } else {

@@ -3,7 +3,7 @@
 
 use super::cause::{Cause, named_by, or_not_found, setting};
 use super::course::{Course, found};
-use super::inquiry::{Change, Inquiry};
+use super::inquiry::{Change, Inquiry, Step};
 use super::past::{Past, Write, writer_of};
 use super::phrase::phrase;
 use crate::account::Instant;
@@ -209,7 +209,12 @@ impl Inquiry<'_, '_> {
             }
         }
         if writes.len() < found(read.answer).len() {
-            self.steps[0].because([Cause::NotFound]);
+            let is_restored = self.past.origin.stored().any(|(_, it, _)| *it == read.sent.key);
+            match is_restored && self.past.is_whole {
+                true => self.steps[0]
+                    .and(phrase!("Some are from before the snapshot that this run began with.")),
+                false => self.steps[0].because([Cause::NotFound]),
+            };
         }
         self.ideas.clear();
         self.rule(
@@ -221,7 +226,7 @@ impl Inquiry<'_, '_> {
     }
 
     /// Adds the first step about a condition or an update: the version that it has found.
-    pub fn based_on(&mut self, course: &Course) {
+    pub fn based_on(&mut self, course: &Course) -> &mut Step {
         let value = found(course.answer);
         let sentence = match course.answer {
             Answer::Rejected { rejection, .. } => phrase!(
@@ -236,7 +241,7 @@ impl Inquiry<'_, '_> {
             }
             _ => phrase!("The write was based on the version that it found ({value}).", value),
         };
-        self.step(course.ended, course.client(), sentence);
+        self.step(course.ended, course.client(), sentence)
     }
 
     /// Explains a condition that was false, or an update that was impossible, for the newest version.
@@ -246,11 +251,7 @@ impl Inquiry<'_, '_> {
         else {
             return;
         };
-        self.based_on(course);
-        self.steps
-            .last_mut()
-            .into_iter()
-            .for_each(|it| drop(it.because([Cause::Request(course.request)])));
+        self.based_on(course).because([Cause::Request(course.request)]);
         let writes = self.past.writes(course.ended, |it| *it == course.sent.key);
         self.origin_of(writer_of(&writes, *stamp));
         self.rule("16-consensus", phrase!("A condition is checked in one step with its write."));
@@ -321,13 +322,19 @@ impl Inquiry<'_, '_> {
         let in_any_region = past.writes(by, |it| it.in_region(None) == key.in_region(None));
         let is_unwritten = in_any_region.iter().all(|it| it.acknowledged(read.began).is_none());
         let (sentence, causes) = match removal {
-            _ if !is_unwritten || !past.is_whole || was_there && removal.is_none() => {
+            _ if !is_unwritten || !past.is_whole => {
                 self.steps[0].because([Cause::NotFound]);
                 return;
             }
             Some(event) => {
                 (phrase!("No write of this item had succeeded since."), named_by([event]))
             }
+            None if was_there => (
+                phrase!(
+                    "The item's last write is from before the snapshot that this run began with."
+                ),
+                vec![Cause::Request(read.request)],
+            ),
             None if past.origin.origin() != Origin::Fresh => (
                 phrase!(
                     "The cluster was restored from a snapshot without this item, and no write of \

@@ -34,6 +34,14 @@ pub enum Finding {
 impl<'a> Inquiry<'_, 'a> {
     /// Adds the steps for a request, and returns the kind of its result.
     pub fn explain(&mut self, course: &Course<'a>) -> Finding {
+        let finding = self.by_verdict(course);
+        if course.account.verdict == Verdict::Unknown && !course.is_write() {
+            self.steps[0].and(phrase!("Ringscope cannot tell whether this result lacks a write."));
+        }
+        finding
+    }
+
+    fn by_verdict(&mut self, course: &Course<'a>) -> Finding {
         let is_cancelled = matches!(course.answer, Answer::Transacted(it) if matches!(**it, Transacted::Cancelled(_)));
         if course.answer.failure().is_some() || is_cancelled {
             self.failed(course);

@@ -5,7 +5,7 @@
 
 use super::cause::{Cause, blamed, named_by, setting};
 use super::course::Course;
-use super::delivery::{Mishap, lately, slow_disk};
+use super::delivery::{Mishap, slow_disk};
 use super::inquiry::Inquiry;
 use super::past::stored;
 use super::phrase::{Phrase, phrase};
@@ -18,8 +18,6 @@ use ringscope_engine::sim::{Event, EventKind};
 /// The most legs that get a step, and the least share of the latency for that, in percent.
 const MOST_LEGS: usize = 3;
 const LEAST_SHARE: u64 = 15;
-/// The share of retries among all requests from which they are the subject, in percent.
-const STORM_SHARE: usize = 25;
 
 /// A part of a request's latency.
 #[derive(Clone, Debug, PartialEq)]
@@ -230,36 +228,5 @@ impl Inquiry<'_, '_> {
         }
         self.note_queues(course);
         is_slow
-    }
-
-    /// Makes the rule one about queues or retries, if a step blames a node's capacity.
-    pub fn note_queues(&mut self, course: &Course) {
-        let is_capacity =
-            |it: &Cause| matches!(it, Cause::Setting(it) if it.starts_with("capacity"));
-        let Some(step) = self.steps.iter_mut().find(|it| it.causes.iter().any(is_capacity)) else {
-            return;
-        };
-        let span = lately(course.ended);
-        let (retries, all) = (self.past.retries(span), self.past.requests(span).count());
-        let percent = 100 * retries / all.max(1);
-        step.remark = (percent > 0)
-            .then(|| phrase!("Retries made up {percent}% of the recent requests.", percent));
-        self.rule = None;
-        match percent >= STORM_SHARE {
-            true => self.rule(
-                "retry-storm",
-                phrase!(
-                    "Each retry adds to the load, so retries can keep queues full after a rush \
-                     has ended."
-                ),
-            ),
-            false => self.rule(
-                "queue",
-                phrase!(
-                    "A node does one operation at a time. What it cannot do at once waits in its \
-                     queue."
-                ),
-            ),
-        }
     }
 }

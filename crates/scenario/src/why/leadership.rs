@@ -5,7 +5,7 @@ use super::course::Course;
 use super::delivery::{Mishap, lately};
 use super::inquiry::Inquiry;
 use super::past::Past;
-use super::phrase::phrase;
+use super::phrase::{Phrase, phrase};
 use crate::account::{Arrows, Instant, QuorumState};
 use ringscope_engine::base::{NodeId, RequestId};
 use ringscope_engine::partition::{News, PartitionId};
@@ -245,4 +245,11 @@ impl Inquiry<'_, '_> {
         let margin = (!drifts.is_empty()).then(|| setting("margin", modes.margin));
         self.step(read.ended, place, sentence).because(or_not_found(drifts)).because(margin);
     }
+}
+
+pub(super) fn lacks_entries(nodes: NodeId) -> Phrase {
+    phrase!("{nodes} still lacked earlier entries of the log, and takes them only in order.", nodes)
+        .or(phrase!(
+            "{nodes} still lacked earlier entries of the log, and take them only in order."
+        ))
 }

@@ -4,6 +4,7 @@ use super::cause::{Cause, named_by, or_not_found, setting};
 use super::course::{Course, found};
 use super::delivery::{Holdup, Mishap, State};
 use super::inquiry::{Change, Inquiry};
+use super::leadership::lacks_entries;
 use super::past::{Past, Write, stored};
 use super::phrase::{add_new, phrase};
 use crate::account::{Arrow, Instant, Quorum};
@@ -32,7 +33,10 @@ impl Inquiry<'_, '_> {
         let (reading, value) = (read.reading(), found(read.answer));
         let (nodes, n) = (reading.voters(), self.past.world.config().n);
         let response = match read.answer {
-            _ if read.is_write() => return self.based_on(read),
+            _ if read.is_write() => {
+                self.based_on(read);
+                return;
+            }
             _ if nodes.is_empty() => phrase!("The table has no items yet."),
             Answer::Page(_) => phrase!("The items came from {nodes}.", nodes),
             Answer::Siblings { .. } if nodes.len() > 1 => {
@@ -149,8 +153,10 @@ impl Inquiry<'_, '_> {
 
     /// Says that no cause was found, unless one of the steps from this one on has any.
     pub fn end_chain(&mut self, first: usize) {
-        if self.steps.iter().skip(first).all(|it| it.causes.is_empty()) {
-            self.steps.last_mut().into_iter().for_each(|it| drop(it.because([Cause::NotFound])));
+        if self.steps.iter().skip(first).all(|it| it.causes.is_empty())
+            && let Some(last) = self.steps.last_mut()
+        {
+            last.because([Cause::NotFound]);
         }
     }
 
@@ -273,11 +279,7 @@ impl Inquiry<'_, '_> {
                 (mishap.at, mishap.phrase(nodes.into()), mishap.causes)
             }
             _ if !gap.is_empty() => {
-                let sentence = phrase!(
-                    "{nodes} still lacked earlier entries of the log, and takes them only in order.",
-                    nodes
-                );
-                (arrived.unwrap_or(written.ended).min(by), sentence, gap)
+                (arrived.unwrap_or(written.ended).min(by), lacks_entries(nodes), gap)
             }
             Some(mishap) => {
                 (mishap.at, mishap.phrase(nodes.into()), past.under_way(mishap.causes, by))

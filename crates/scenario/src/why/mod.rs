@@ -17,7 +17,7 @@
 //! | `delivery` | what kept a message from arriving |
 //! | `missed`, `repair`, `lag` | the steps of a stale read |
 //! | `failure`, `votes`, `refusals`, `leadership` | those of a failure |
-//! | `conflicts`, `success`, `latency` | those of all other results |
+//! | `conflicts`, `success`, `latency`, `queues` | those of all other results |
 //! | `guarantee` | the rule: what the settings promise |
 //! | `what_if`, `replay` | the rows of What if |
 //! | `phrase`, `text` | sentences for any language, and the output of the command `why` |
@@ -36,6 +36,7 @@ mod leadership;
 mod missed;
 mod past;
 mod phrase;
+mod queues;
 mod refusals;
 mod repair;
 mod replay;

@@ -24,6 +24,7 @@ pub(super) struct Past<'a> {
     commands: Vec<(Instant, Command)>,
     /// Whether no event since the origin is missing.
     pub is_whole: bool,
+    pub history: &'a History,
     pub origin: &'a World,
     /// The source of replicas and schemas, where no event names them.
     pub world: &'a World,
@@ -93,7 +94,14 @@ impl<'a> Past<'a> {
         }));
         commands.sort_by_cached_key(|(instant, _)| *instant);
         let is_whole = first.event <= history.start().events;
-        Self { events, commands, is_whole, origin: history.origin(), world: history.world() }
+        Self {
+            events,
+            commands,
+            is_whole,
+            history,
+            origin: history.origin(),
+            world: history.world(),
+        }
     }
 
     /// Takes replicas and schemas from another world than that at the cursor.

@@ -50,7 +50,7 @@ impl Inquiry<'_, '_> {
 
     fn votes_of_write(&mut self, course: &Course) {
         let (account, n) = (&course.account, self.past.world.config().n);
-        let (needed, moving) = (account.needed, account.both_lists);
+        let (needed, nodes) = (account.needed, account.voters());
         let n = if self.has_leaders() {
             account.ballots.len() as u8
         } else {
@@ -60,6 +60,10 @@ impl Inquiry<'_, '_> {
             Quorum::Majority if needed == n / 2 + 1 => {
                 phrase!("The write waited for a majority: {needed} of {n} replicas.", needed, n)
             }
+            // The replicas were changing.
+            Quorum::Majority if self.has_leaders() => {
+                phrase!("The write waited for {needed} replicas, which were a majority.", needed)
+            }
             Quorum::Majority => phrase!(
                 "The write took a round of consensus, and waited for {needed} of {n} replicas.",
                 needed,
@@ -68,14 +72,12 @@ impl Inquiry<'_, '_> {
             _ => phrase!("The write waited for {w} of {n} replicas (W = {w}).", w = needed, n),
         };
         let step = self.step(course.ended, course.client(), sentence);
-        if let Some(swap) = moving {
+        if account.both_lists.is_some() || !account.has_log && nodes.len() > needed.into() {
             step.and(phrase!(
-                "The token range was moving from {leaves} to {joins}, so it needed as many of the old and of the new replicas.",
-                leaves = swap.leaves,
-                joins = swap.joins
+                "Its token range was moving, so it needed that many of the old replicas, and of the new ones."
             ));
         }
-        step.and(phrase!("Acknowledged by {nodes}.", nodes = account.voters()));
+        step.and(phrase!("Acknowledged by {nodes}.", nodes));
     }
 
     fn slowed(&mut self, course: &Course, quorum: Option<Setting>) {
@@ -134,9 +136,6 @@ impl Inquiry<'_, '_> {
     }
 
     fn rule_of_read(&mut self, course: &Course) {
-        if course.account.verdict == Verdict::Unknown {
-            self.steps[0].and(phrase!("Ringscope cannot tell whether this result lacks a write."));
-        }
         if course.sent.key.is_entry() {
             return self.rule(
                 "14-indexes-lag",

@@ -4,6 +4,7 @@ use super::cause::{Cause, blamed, named_by, or_not_found};
 use super::course::Course;
 use super::delivery::{Holdup, Mishap, State, slow_disk};
 use super::inquiry::{Change, Inquiry};
+use super::leadership::lacks_entries;
 use super::phrase::{Phrase, phrase};
 use crate::account::{Arrow, Instant, Quorum, Setting};
 use ringscope_engine::base::NodeId;
@@ -166,19 +167,28 @@ impl Inquiry<'_, '_> {
         causes.extend(
             course.events.iter().find(waited).into_iter().flat_map(|_| past.load(nodes, arrived)),
         );
+        let gave_up = course.notes().find(|(.., note)| matches!(note, Note::Missed { .. }));
+        let deadline = gave_up.map_or(course.ended, |(at, ..)| at);
+        if mishap.is_none() && reply.delivered() <= Some(deadline) && causes.is_empty() {
+            let gap = self.behind(course, nodes, by);
+            return match gap.is_empty() {
+                true => delay(
+                    reply.sent,
+                    phrase!("No vote came from {nodes}.", nodes),
+                    vec![Cause::NotFound],
+                ),
+                false => delay(reply.sent, lacks_entries(nodes), gap),
+            };
+        }
+        if causes.is_empty() {
+            // An earlier phase of the request may have used up its time.
+            let earlier =
+                course.arrows().filter(|it| it.delivered().is_some_and(|at| at <= question.sent));
+            causes = blamed(earlier.flat_map(|it| &it.delayed_by));
+        }
         let sentence = phrase!("The vote of {nodes} came too late.", nodes)
             .or(phrase!("The votes of {nodes} came too late."));
-        match mishap.is_some()
-            || reply.delivered().is_some_and(|at| at > course.ended)
-            || !causes.is_empty()
-        {
-            true => delay(reply.sent, sentence, past.under_way(causes, by)),
-            false => delay(
-                reply.sent,
-                phrase!("No vote came from {nodes}.", nodes),
-                or_not_found(self.behind(course, nodes, by)),
-            ),
-        }
+        delay(reply.sent, sentence, past.under_way(causes, by))
     }
 
     /// Returns the fault that has kept a replica's promise from a round of consensus.

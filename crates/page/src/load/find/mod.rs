@@ -156,7 +156,7 @@ mod tests {
         let last = finding.requests.last().expect("it has requests");
         let story = session.story().expect("the read is in focus");
         assert_eq!((story.request, session.world().now()), (last.request, last.ended));
-        assert!(last.is_stale());
+        assert!(story.is_stale());
         assert!(!session.is_animating());
         assert!(session.change_over_to(own), "the reader's own cluster is still there");
     }

@@ -30,6 +30,7 @@ use ringscope_engine::base::{ClientId, NodeId, VirtualTime, heap_sort};
 use ringscope_engine::protocol::{Address, Answer, Capability, Cause, MessageKind};
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::Version;
+use ringscope_scenario::account;
 
 /// The width of a client's lane, and the least of a node's.
 const CLIENT: f64 = 56.0;
@@ -128,7 +129,8 @@ fn arrows(story: &Story, lanes: &[Replica], is_alone: bool) -> Vec<Arrow> {
         |it: Address| it == client || lanes.iter().any(|lane| Address::Node(lane.node) == it);
     let drawn = |arrow: &Arrow| match arrow.kind {
         Request | Forward if Some(arrow.to) == coordinator => {
-            Some(Arrow { from: client, sent_at: story.began, ..arrow.clone() })
+            let sent = account::Instant { at: story.began, event: story.first };
+            Some(Arrow { from: client, sent, ..arrow.clone() })
         }
         Request | Forward if coordinator.is_none() => Some(arrow.clone()),
         Reply if Some(arrow.from) == coordinator => {
@@ -252,7 +254,7 @@ impl View<'_> {
         if self.clients.is_empty() {
             title = format!("{}: {title}", self.scene.client_name(request.client));
         } else if let Some(quorum) = story
-            .quorum()
+            .quorum_words()
             .filter(|_| self.clients.len() == 1 && self.scene.has(Capability::Quorums))
         {
             title += &format!(", {}", quorum.replace('\u{a0}', ""));

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use crate::item::keep_last;
 use crate::session::Journal;
-use crate::story::transactions::Step;
 use ringscope_engine::base::{ClientId, RequestId};
 use ringscope_engine::data::Item;
 use ringscope_engine::protocol::{Action, Answer, ClientRequest, Failure, Transacted};
 use ringscope_engine::sim::{Command, Event, EventKind};
 use ringscope_engine::storage::ItemKey;
+use ringscope_scenario::account::Step;
 
 const KEPT: usize = 8;
 

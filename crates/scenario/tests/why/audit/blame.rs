@@ -142,11 +142,11 @@ impl Case<'_> {
         let background = ABOUT_BACKGROUND.iter().any(has_words).then_some(&self.record.entries);
         let mut entries =
             self.chain.iter().copied().chain(background.into_iter().flatten().filter(is_near));
-        entries.any(|it| touches(command, it)) || self.has_interrupted(command)
+        entries.any(|it| touches(command, it)) || self.has_interrupted(command, has_words(&"disk"))
     }
 
     /// Whether a command was given after the chain had reached what it acts on.
-    fn has_interrupted(&self, command: &Command) -> bool {
+    fn has_interrupted(&self, command: &Command, is_about_disk: bool) -> bool {
         let is_it = |it: &&Entry| matches!(&it.event.kind, EventKind::Commanded(given) if **given == *command);
         let mut given = self.record.entries.iter().filter(is_it).map(|it| it.event.seq);
         let stamps = self.stamps();
@@ -175,6 +175,18 @@ impl Case<'_> {
                     matches!(it.event.kind, EventKind::Noted { note: Note::Applied { stamp, .. }, .. } if stamp.time.clock_us() > it.event.at.0)
                 });
                 is_ahead && skew.is_some_and(|it| it.0 > 0) && last > 0
+            }
+            // A slow sync goes on after its fault has ended, and later records wait for it.
+            Command::Slow { node, by } => {
+                self.record.entries.iter().any(|it| {
+                    it.state.slow.get(&node) == Some(&by)
+                        && is_at(&it.event.kind, node)
+                        && self.chain.iter().any(|own| {
+                            is_at(&own.event.kind, node)
+                                && own.event.seq > it.event.seq
+                                && own.event.at <= it.event.at + by + by
+                        })
+                }) && is_about_disk
             }
             Command::SetRegionFault(..) | Command::CrashCoordinators => {
                 given.any(|it| it > self.chain[0].event.seq)

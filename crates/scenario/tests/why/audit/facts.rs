@@ -117,6 +117,19 @@ impl Case<'_> {
         let (answer, n) = (own.answer.as_ref()?, config.n);
         let is_round = self.has_note(own, |_, it| matches!(it, Note::Prepares { .. }));
         let have_voted = || said.each(|node| self.has_voted(own, node));
+        // In a round of consensus, it shows in a vote that does not raise the count.
+        let is_moving = || {
+            let counts = self.record.notes().filter_map(|(_, note)| match *note {
+                Note::Voted { request, vote: Vote::Counted, have, .. } if request == own.id => {
+                    Some(have)
+                }
+                Note::Proposes { request, .. } if request == own.id => Some(0),
+                _ => None,
+            });
+            let counts = Vec::from_iter(counts);
+            self.has_note(own, |_, it| matches!(it, Note::InBothLists { .. }))
+                || is_round && counts.array_windows().any(|[one, next]| one == next)
+        };
         Some(match () {
             () if is("The read was strongly") => self.has_leaders() && own.is_consistent(),
             () if is("The read was eventually") => self.has_leaders() && !own.is_consistent(),
@@ -147,13 +160,13 @@ impl Case<'_> {
             () if is("The write took a round") => {
                 is_round && self.has_needed(said.number("needed"))
             }
-            () if is("The token range was moving") => {
-                self.has_note(own, |_, it| matches!(it, Note::InBothLists { .. }))
+            () if is("The write waited for {needed} replicas") => {
+                self.has_leaders() && self.has_needed(said.number("needed"))
             }
+            () if is("Its token range was moving") => is_moving(),
             () if is("Acknowledged by") => {
-                let is_moving = self.has_note(own, |_, it| matches!(it, Note::InBothLists { .. }));
                 let count = said.nodes("nodes").len() as u8;
-                have_voted() && (self.has_needed(count) || is_moving || self.has_leaders())
+                have_voted() && (self.has_needed(count) || is_moving())
             }
             () if is("{node} needed {needed} of {n}") || is("{node} gave up with") => {
                 let has_missed = |it: &Request| {
@@ -402,7 +415,7 @@ impl Case<'_> {
                 it.0 == said.node("node")
                     && matches!(it.1, Note::Proposes { found: Some(_), .. } | Note::ProposesAgain { .. })
             }),
-            () if is("Before the snapshot") || is("The cluster was restored") => self.script.contains("restore"),
+            () if has("efore the snapshot") || is("The cluster was restored") => self.script.contains("restore"),
             () => return None,
         })
     }

@@ -9,7 +9,7 @@ mod record;
 mod rows;
 mod scripts;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::run;
@@ -129,13 +129,12 @@ impl Case<'_> {
             .iter()
             .flat_map(|it| &it.sentences)
             .any(|it| it.english().starts_with("Ringscope cannot tell"));
-        let mut keys = self
-            .record
-            .requests
-            .values()
-            .filter(|it| it.writes(&it.sent.key))
-            .map(|it| &it.sent.key);
-        if is_plain && !admits && keys.any(|key| self.record.is_surely_old(self.request, key)) {
+        let writes = self.record.requests.values().filter(|it| it.writes(&it.sent.key));
+        let keys = BTreeSet::from_iter(writes.map(|it| &it.sent.key));
+        if is_plain
+            && !admits
+            && keys.into_iter().any(|key| self.record.is_surely_old(self.request, key))
+        {
             all.push("an old value passes as fresh".to_owned());
         }
         all.extend((steps.len() > MOST_STEPS).then(|| "too many steps".to_owned()));
