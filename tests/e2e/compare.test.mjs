@@ -28,6 +28,7 @@ test.main("a comparison shows that a smaller quorum is faster, and opens its fir
   assert.match(text, /1 read in \d+ is stale with r=1 w=1, none with r=2 w=2\.$/);
   const [one, two] = await figures(page, "Stale reads");
   assert.ok(parseFloat(one) > 0 && two === "0", `${one}, ${two}`);
+  assert.deepEqual(await figures(page, "Lost writes"), ["0", "0"]);
   assert.equal(await page.locator(".comparison-charts .chart > svg:visible").count(), 3);
 
   const [file] = await Promise.all([page.waitForEvent("download"), page.click("#compare-csv")]);
@@ -39,7 +40,7 @@ test.main("a comparison shows that a smaller quorum is faster, and opens its fir
   assert.match(await saved(page, "freshness"), /r=1 w=1[^]*100%/);
 
   await page.click("#compare-open-1");
-  await page.locator("#inspector").getByText(/^Stale read: a newer version/).waitFor();
+  await page.locator("#inspector").getByText(/A newer version had already been acknowledged/).waitFor();
   await page.getByText("This example has its own cluster.").waitFor();
   assert.deepEqual(page.complaints, []);
 });

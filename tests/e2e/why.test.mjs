@@ -1,7 +1,7 @@
 // Why?: from a result to its causes, into a replay and back.
 import assert from "node:assert/strict";
 
-import { LAPTOP, inView } from "./in-view.mjs";
+import { BETWEEN_BARS, LAPTOP, inView } from "./in-view.mjs";
 import { clock, command, commands, newest, says } from "./page.mjs";
 import { loaded } from "./suite.mjs";
 import { NARROW, test } from "./support.mjs";
@@ -36,6 +36,22 @@ test.main("one click names the reader's own fault, and a replay opens as a branc
   await page.click("#close-drawer");
   await says(page, /^Read succeeded/);
   assert.equal(await clock(page), end);
+  assert.deepEqual(page.complaints, []);
+});
+
+test("on a phone, What if is one tap away, and a replay keeps its way back without the panel", async () => {
+  const page = await afterStaleRead({ viewport: BETWEEN_BARS });
+  await page.click("#why");
+  await replayed(page);
+  await page.click("#to-what-if");
+  await inView(page, "#what-if button");
+  await page.click("#what-if button >> nth=0");
+  await asks(page, "Why gate 18?");
+  await page.keyboard.press("Escape");
+  assert.match(await page.textContent("#replay-notice"), /B had not been isolated/);
+  await inView(page, "#leave-replay");
+  await page.click("#leave-replay");
+  await page.locator("#replay-notice").waitFor({ state: "detached" });
   assert.deepEqual(page.complaints, []);
 });
 

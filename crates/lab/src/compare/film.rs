@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 
 use ringscope_engine::base::{Duration, RequestId, VirtualTime};
-use ringscope_engine::causality::Stamp;
 use ringscope_engine::protocol::Answer;
-use ringscope_engine::sim::{Command, Event, EventKind, World};
+use ringscope_engine::sim::{Command, Event, EventKind, Verdict, World};
 use ringscope_engine::storage::ItemKey;
 
 /// When a run has this many frames, every other one is dropped.
@@ -42,16 +41,14 @@ pub struct Film {
     pub commands: Vec<(VirtualTime, String)>,
     /// For each item: its requests that did not succeed at once, and all of them.
     pub items: BTreeMap<ItemKey, (u32, u32)>,
-    /// For each item, the highest timestamp that was acknowledged.
-    newest: BTreeMap<ItemKey, Stamp>,
-    /// For each request without a response: its item, and the timestamp that a write must exceed.
-    open: BTreeMap<RequestId, (ItemKey, Option<Stamp>)>,
+    /// The item of each request without a response.
+    open: BTreeMap<RequestId, ItemKey>,
 }
 
 impl Film {
     pub(super) fn new() -> Self {
-        let (frames, requests, commands, items, newest, open) = Default::default();
-        Self { frames, interval: Duration::from_ms(25), requests, commands, items, newest, open }
+        let (frames, requests, commands, items, open) = Default::default();
+        Self { frames, interval: Duration::from_ms(25), requests, commands, items, open }
     }
 
     /// Returns the last frame up to a time.
@@ -76,26 +73,19 @@ impl Film {
         VirtualTime(self.frames.len() as u64 * self.interval.0)
     }
 
-    pub(super) fn observe(&mut self, event: &Event, is_stale: bool, world: &World) {
+    pub(super) fn observe(&mut self, event: &Event, world: &World) {
         match &event.kind {
             EventKind::Asked { request, client_request } if !client_request.client.is_service() => {
-                // A write with a context becomes a sibling instead.
-                let key = &client_request.key;
-                let newest = self.newest.get(key).filter(|_| client_request.context.is_none());
-                self.open.insert(*request, (key.clone(), newest.copied()));
+                self.open.insert(*request, client_request.key.clone());
             }
             EventKind::Answered { request, is_write, answer, took, .. } => {
-                let Some((key, before)) = self.open.remove(request) else { return };
+                let Some(key) = self.open.remove(request) else { return };
                 let usual =
                     Duration(USUAL_MESSAGES * world.network().typical_us()).max(SHORTEST_WAIT);
-                if let Answer::Written { stamp } = answer {
-                    let newest = self.newest.entry(key.clone()).or_insert(*stamp);
-                    *newest = (*newest).max(*stamp);
-                }
-                let fate = match answer {
-                    Answer::Written { stamp } if Some(*stamp) < before => Fate::Lost,
-                    Answer::Failed(_) => Fate::Failed,
-                    _ if is_stale => Fate::Stale,
+                let fate = match (answer, event.verdict()) {
+                    (Answer::Written { .. }, Verdict::Outranked { .. }) => Fate::Lost,
+                    (Answer::Failed(_), _) => Fate::Failed,
+                    (_, verdict) if !is_write && verdict.missed().is_some() => Fate::Stale,
                     _ if *took > usual => Fate::Waited,
                     _ => Fate::Succeeded,
                 };

@@ -142,3 +142,13 @@ fn figures_have_a_column_each_in_csv() {
     let numbers = figures(&compared[0]).into_iter().filter(|(_, value)| !value.is_empty());
     assert!(numbers.map(|(_, value)| value.parse::<f64>()).all(|number| number.is_ok()));
 }
+
+#[test]
+fn lost_writes_lead_the_summary() {
+    let compared = run("clock D skew='-30s'\nworkload 5s rate=100 reads=70 items=10\n\
+         cluster nodes=6 timestamps=wall\ncluster nodes=6 timestamps=quorum");
+    assert!(compared[0].results.lost_writes > 0 && compared[1].results.lost_writes == 0);
+    let remarks = remarks(&compared);
+    assert!(matches!(remarks[0], Remark::Lost { which: 0, without: Some(1), .. }), "{remarks:?}");
+    assert!(!remarks.contains(&Remark::NeverStale), "{remarks:?}");
+}

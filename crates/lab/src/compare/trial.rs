@@ -233,10 +233,9 @@ impl Trial {
     fn observe(&mut self) {
         self.events = self.world.take_events(std::mem::take(&mut self.events));
         for event in &self.events {
-            let stale = self.metrics.stale;
             self.metrics.observe(event);
             if let Some(film) = &mut self.film {
-                film.observe(event, self.metrics.stale > stale, &self.world);
+                film.observe(event, &self.world);
             }
             if self.metrics.stale == 1 && self.first_stale.is_none() {
                 self.first_stale = event.kind.request().map(|request| (request, event.at));

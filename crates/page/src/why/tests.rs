@@ -92,6 +92,46 @@ fn a_row_opens_as_a_branch_with_a_way_back() {
 }
 
 #[test]
+fn a_replay_has_its_name_and_its_way_back_after_the_panel_is_closed() {
+    let mut session = gates(ISOLATED);
+    let (mut why, own) = (asked(&mut session), session.history().branch().id);
+    why.open_row(&mut session, 0);
+    why.close(&mut session);
+    assert_eq!(session.history().branch().name, "B had not been isolated");
+    assert_eq!(session.replay().unwrap().change, "B had not been isolated");
+    session.perform(Action::LeaveReplay);
+    assert!(session.history().branch().id == own && session.replay().is_none());
+}
+
+#[test]
+fn the_status_tells_what_a_response_lacks() {
+    let put = r#"put Gates 14 '{"gate":18}' via=B"#;
+    for (script, title) in [
+        (
+            "set collection=grace grace=10s handoff=off;crash D;delete Gates 14;run 30s;restart D;run 30s;get Gates 14 r=3",
+            "A deleted item is back: gate 16",
+        ),
+        (
+            "split B;PUT;crash B;heal;replace B;run 60s;get Gates 14 r=3",
+            "Read missed a lost write: gate 16",
+        ),
+        ("split C;PUT;snapshot s;restore s;get Gates 14 via=C", "Read returned an older version"),
+        ("split B;PUT;crash B;heal;scan Gates", "Stale answer"),
+    ] {
+        let status = headline(&gates(&script.replace("PUT", put))).status;
+        assert_eq!((status.tone, &*status.title), (Tone::Warn, title), "{script}");
+    }
+    let condition = format!("split B;{put};put Gates 14 '{{}}' if='gate = 18' via=C");
+    assert!(headline(&gates(&condition)).status.detail.starts_with("It found an old version."));
+}
+
+#[test]
+fn hints_that_repair_two_nodes_name_both() {
+    let script = r#"set anti_entropy=off;crash C D;put Gates 14 '{"gate":18}' via=B;run 1s;restart C D;run 20s"#;
+    assert_eq!(headline(&gates(script)).status.title, "Hinted handoff repaired C and D");
+}
+
+#[test]
 fn an_open_panel_follows_the_next_request() {
     let mut session = gates(ISOLATED);
     let mut why = asked(&mut session);
