@@ -77,13 +77,16 @@ fn compare(configuration: &Configuration) -> Result<Compared> {
 /// A row of the table: its title, and a cell for each configuration.
 type Row = (&'static str, fn(&Compared) -> String);
 
-const ROWS: [Row; 23] = [
+const ROWS: [Row; 24] = [
     ("Reads", |it| it.results.reads.latency.total().to_string()),
     ("  p50", |it| latency(&it.results.reads, 500)),
     ("  p90", |it| latency(&it.results.reads, 900)),
     ("  p99", |it| latency(&it.results.reads, 990)),
     ("  p99.9", |it| latency(&it.results.reads, 999)),
     ("  stale", |it| share(it.results.stale, it.results.reads.latency.total())),
+    ("  of an earlier write", |it| {
+        share(it.results.reads_of_earlier, it.results.reads.latency.total())
+    }),
     ("  failed", |it| share(it.results.reads.failed, it.results.reads.total())),
     ("Writes", |it| it.results.writes.latency.total().to_string()),
     ("  p50", |it| latency(&it.results.writes, 500)),

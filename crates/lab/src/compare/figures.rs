@@ -57,6 +57,7 @@ pub fn figures(compared: &Compared) -> Vec<(&'static str, String)> {
         ("longest_queue", results.longest_queue().map(|it| it.to_string()).unwrap_or_default()),
         ("writes_lost", results.lost_writes.to_string()),
         ("writes_lost_percent", hundredths(results.lost_share() * 100.0)),
+        ("reads_of_earlier_write", results.reads_of_earlier.to_string()),
     ]);
     all
 }

@@ -97,6 +97,8 @@ pub struct Results {
     pub first_stale: Option<(RequestId, VirtualTime)>,
     /// Acknowledged writes that an earlier write has beaten, or whose copies are gone.
     pub lost_writes: u64,
+    /// Reads that have returned the earlier write instead of a lost one. They are not stale.
+    pub reads_of_earlier: u64,
     /// The requests while nodes were down or cut off.
     pub outage: Outage,
     /// The messages of requests.

@@ -148,6 +148,7 @@ fn lost_writes_lead_the_summary() {
     let compared = run("clock D skew='-30s'\nworkload 5s rate=100 reads=70 items=10\n\
          cluster nodes=6 timestamps=wall\ncluster nodes=6 timestamps=quorum");
     assert!(compared[0].results.lost_writes > 0 && compared[1].results.lost_writes == 0);
+    assert!(compared[0].results.reads_of_earlier > 0 && compared[0].results.stale == 0);
     let remarks = remarks(&compared);
     assert!(matches!(remarks[0], Remark::Lost { which: 0, without: Some(1), .. }), "{remarks:?}");
     assert!(!remarks.contains(&Remark::NeverStale), "{remarks:?}");

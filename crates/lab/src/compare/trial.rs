@@ -7,7 +7,7 @@ use super::{Configuration, Film, Results};
 use ringscope_engine::base::{ClientId, Duration, Error, NodeId, RequestId, Result, VirtualTime};
 use ringscope_engine::protocol::{Answer, MessageKind};
 use ringscope_engine::sim::{
-    Command, Count, Event, EventKind, Limits, ProtocolCode, QueueStatus, TraceMode, World,
+    Command, Count, Event, EventKind, Limits, ProtocolCode, QueueStatus, TraceMode, Verdict, World,
 };
 use ringscope_engine::travel::{History, Keep, Metrics};
 use ringscope_scenario::{Line, commands, parse};
@@ -32,6 +32,7 @@ pub struct Trial {
     steps: u64,
     metrics: Metrics,
     first_stale: Option<(RequestId, VirtualTime)>,
+    reads_of_earlier: u64,
     outages: OutageWatch,
     differences: DifferenceWatch,
     /// The messages of requests and of background work, up to the end of the last request.
@@ -70,6 +71,7 @@ impl Trial {
             steps: 0,
             metrics: Metrics::default(),
             first_stale: None,
+            reads_of_earlier: 0,
             outages: OutageWatch::default(),
             differences: DifferenceWatch::default(),
             traffic: [Count::default(); 2],
@@ -240,6 +242,11 @@ impl Trial {
             if self.metrics.stale == 1 && self.first_stale.is_none() {
                 self.first_stale = event.kind.request().map(|request| (request, event.at));
             }
+            if let EventKind::Answered { is_write: false, client, .. } = event.kind
+                && matches!(event.verdict(), Verdict::Outranked { .. })
+            {
+                self.reads_of_earlier += u64::from(!client.is_service());
+            }
             self.outages.observe(event);
             self.differences.observe(event, &self.world);
         }
@@ -255,6 +262,7 @@ impl Trial {
             stale: self.metrics.stale,
             first_stale: self.first_stale,
             lost_writes: self.metrics.lost_writes,
+            reads_of_earlier: self.reads_of_earlier,
             outage: self.outages.outage,
             requested,
             background,

@@ -149,6 +149,7 @@ impl<'a> Inquiry<'_, 'a> {
                 let last = writes.iter().filter(|it| it.acknowledged(course.ended).is_some());
                 let last = last.max_by_key(|it| it.acknowledged(course.ended));
                 self.nothing(course, key, writer.or(last));
+                self.write = writer.cloned();
                 Finding::NotFound
             }
             writer => self.succeeded(course, writer),

@@ -8,7 +8,7 @@ use super::leadership::lacks_entries;
 use super::past::{Past, Write, stored};
 use super::phrase::{add_new, phrase};
 use crate::account::{Arrow, Instant, Quorum};
-use ringscope_engine::base::NodeId;
+use ringscope_engine::base::{ClientId, NodeId};
 use ringscope_engine::protocol::{Answer, MessageKind, Note};
 use ringscope_engine::ring::{self, OperatorRequest};
 use ringscope_engine::sim::{Command, Event, EventKind, Gap};
@@ -24,6 +24,24 @@ impl<'a> Past<'a> {
             _ => false,
         };
         self.matching(span, erases).next_back()
+    }
+
+    /// Returns the read in which replication between regions has missed a write, if it has then written the item.
+    fn copied_without(&self, write: &Write, by: Instant) -> Option<Course<'a>> {
+        let requests = self.requests([write.instant(), by]);
+        let own = requests
+            .filter(|(_, it)| it.client == ClientId::REPLICATION && it.key == write.sent.key);
+        let mut courses = own.filter_map(|(id, _)| self.course(id));
+        let has_missed = |it: &Course| {
+            it.account.verdict.missed().is_some_and(|it| it.request == Some(write.request))
+        };
+        let read = courses.find(|it| !it.is_write() && has_missed(it))?;
+        let has_written = |it: Course| {
+            it.ended < by
+                && it.account.written().is_some()
+                && it.sent.action.item() == found(read.answer).first().and_then(Option::as_ref)
+        };
+        courses.any(has_written).then_some(read)
     }
 }
 
@@ -185,22 +203,41 @@ impl Inquiry<'_, '_> {
                 }
                 _ => None,
             });
-        let Some((at, node, round)) = round else { return false };
-        let sentence = phrase!(
-            "A round of consensus wrote the older version again: {node} had not heard of the write.",
-            node
-        );
-        self.step(at, node, sentence).because(round.as_ref().map(|it| Cause::Request(it.request)));
+        let round = match round {
+            Some((at, node, round)) => {
+                let sentence = phrase!(
+                    "A round of consensus wrote the older version again: {node} had not heard of the write.",
+                    node
+                );
+                self.step(at, node, sentence);
+                round
+            }
+            None if let Some(copying) = past.copied_without(write, read.began) => {
+                let sentence = phrase!(
+                    "Replication between the regions read an older version, and later wrote it over that write."
+                );
+                self.step(
+                    copying.ended,
+                    copying.account.coordinator.map_or(read.client(), Into::into),
+                    sentence,
+                );
+                Some(copying)
+            }
+            None => return false,
+        };
         if let Some(round) = round.and_then(|it| self.follow(it.request)) {
+            self.steps
+                .last_mut()
+                .expect("it was just added")
+                .because([Cause::Request(round.request)]);
             for replica in written.account.voters() {
                 if let Some(it) = self.first_obstacle(&round, replica) {
                     self.step(it.at, replica, it.sentence).because(it.causes);
                 }
             }
-            self.promises(&round, Some(written))
-                .err()
-                .into_iter()
-                .for_each(|gap| self.rule_of_gap(gap));
+            if let Err(gap) = self.promises(&round, Some(written)) {
+                self.rule_of_gap(gap);
+            }
         }
         true
     }
@@ -220,7 +257,7 @@ impl Inquiry<'_, '_> {
                 mishaps.into_iter().find(Mishap::is_stop).filter(|_| !self.has_leaders())
             {
                 let sentence =
-                    phrase!("The read could not get the newer version from {nodes}.", nodes);
+                    phrase!("The request could not get the newer version from {nodes}.", nodes);
                 self.step(mishap.at.min(read.ended), nodes, sentence).because(mishap.causes);
             }
         }

@@ -57,12 +57,13 @@ impl Inquiry<'_, '_> {
             course.sent.overrides.n.unwrap_or(n)
         };
         let sentence = match account.quorum() {
-            Quorum::Majority if needed == n / 2 + 1 => {
+            Quorum::Majority
+                if needed == n / 2 + 1 && !(account.has_log && nodes.len() != needed.into()) =>
+            {
                 phrase!("The write waited for a majority: {needed} of {n} replicas.", needed, n)
             }
-            // The replicas were changing.
             Quorum::Majority if self.has_leaders() => {
-                phrase!("The write waited for {needed} replicas, which were a majority.", needed)
+                phrase!("The write waited for a majority of the replicas, which were changing.")
             }
             Quorum::Majority => phrase!(
                 "The write took a round of consensus, and waited for {needed} of {n} replicas.",
@@ -159,9 +160,12 @@ impl Inquiry<'_, '_> {
             None => acknowledged.max_by_key(|it| it.acknowledged(course.began)),
         };
         let write = write.and_then(|it| self.past.course(it.request));
+        // A snapshot does not say with which W its items were written.
+        let has_unknown_w = (write.is_none() || course.account.page().is_some())
+            && self.past.origin.stored().any(|(_, key, _)| is_read(key));
         match (self.promises(course, write.as_ref()), course.account.quorum()) {
             (Err(gap), _) => self.rule_of_gap(gap),
-            _ if course.account.verdict == Verdict::Unknown => {}
+            _ if course.account.verdict == Verdict::Unknown || has_unknown_w => {}
             (Ok(()), Quorum::Read) => {
                 self.rule_of_overlap(course.reading().needed + self.w_of(write.as_ref(), course))
             }

@@ -70,10 +70,16 @@ impl Inquiry<'_, '_> {
                 || it.needed > it.have && !matches!(failure, Failure::TimedOut(_)))
         {
             let (needed, spare, n) = (it.needed, it.asked.saturating_sub(it.needed), it.asked);
-            self.rule(
-                "03-replication",
-                phrase!("A quorum of {needed} can do without {spare} of the {n} votes, but not without more.", needed, spare, n),
-            );
+            let sentence = match spare {
+                0 => phrase!("This quorum needs the votes of all {n} replicas.", n),
+                _ => phrase!(
+                    "A quorum of {needed} can do without {spare} of the {n} votes, but not without more.",
+                    needed,
+                    spare,
+                    n
+                ),
+            };
+            self.rule("03-replication", sentence);
         }
     }
 
@@ -194,7 +200,7 @@ impl Inquiry<'_, '_> {
     /// Returns the fault that has kept a replica's promise from a round of consensus.
     pub fn first_obstacle(&self, round: &Course, replica: NodeId) -> Option<Obstacle> {
         let proposed = round.notes().rfind(|(.., note)| matches!(note, Note::Proposes { .. }));
-        let (ended, account) = (proposed?.0, round.reading());
+        let (ended, account) = (proposed.map_or(round.ended, |(at, ..)| at), round.reading());
         let events = round.events.iter().copied().filter(|it| Instant::of(it) < ended).collect();
         let promises = Course { ended, events, account, ..*round };
         self.obstacle(&promises, replica, Instant::END)

@@ -4,6 +4,7 @@
 mod audit;
 mod chosen;
 mod golden;
+mod messes;
 #[path = "../../../../tests/sweep/mod.rs"]
 mod sweep;
 

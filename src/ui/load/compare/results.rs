@@ -106,7 +106,7 @@ type Figure = (&'static str, &'static str, fn(&Compared) -> (String, &'static st
 const STALE: &str = "warning";
 const FAILED: &str = "failed";
 
-const FIGURES: [Figure; 12] = [
+const FIGURES: [Figure; 13] = [
     (later!("Read latency p50"), "", |it| (latency(&it.results.reads, 500), "")),
     (later!("Read latency p99"), "", |it| (latency(&it.results.reads, 990), "")),
     (later!("Write latency p50"), "", |it| (latency(&it.results.writes, 500), "")),
@@ -120,6 +120,11 @@ const FIGURES: [Figure; 12] = [
         later!("Lost writes"),
         later!("Acknowledged writes that an earlier write has beaten, or whose copies are gone"),
         |it| share(it.results.lost_writes, it.results.writes.latency.total(), FAILED),
+    ),
+    (
+        later!("Reads of an earlier write"),
+        later!("Reads that return the earlier write, because the later one is lost"),
+        |it| share(it.results.reads_of_earlier, it.results.reads.latency.total(), STALE),
     ),
     (
         later!("Failed requests"),

@@ -142,11 +142,12 @@ impl Case<'_> {
         let background = ABOUT_BACKGROUND.iter().any(has_words).then_some(&self.record.entries);
         let mut entries =
             self.chain.iter().copied().chain(background.into_iter().flatten().filter(is_near));
-        entries.any(|it| touches(command, it)) || self.has_interrupted(command, has_words(&"disk"))
+        entries.any(|it| touches(command, it))
+            || self.has_interrupted(command, ["disk", "came too late"].iter().any(has_words))
     }
 
     /// Whether a command was given after the chain had reached what it acts on.
-    fn has_interrupted(&self, command: &Command, is_about_disk: bool) -> bool {
+    fn has_interrupted(&self, command: &Command, waits_for_sync: bool) -> bool {
         let is_it = |it: &&Entry| matches!(&it.event.kind, EventKind::Commanded(given) if **given == *command);
         let mut given = self.record.entries.iter().filter(is_it).map(|it| it.event.seq);
         let stamps = self.stamps();
@@ -186,7 +187,7 @@ impl Case<'_> {
                                 && own.event.seq > it.event.seq
                                 && own.event.at <= it.event.at + by + by
                         })
-                }) && is_about_disk
+                }) && waits_for_sync
             }
             Command::SetRegionFault(..) | Command::CrashCoordinators => {
                 given.any(|it| it > self.chain[0].event.seq)

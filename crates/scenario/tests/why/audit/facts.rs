@@ -117,6 +117,10 @@ impl Case<'_> {
         let (answer, n) = (own.answer.as_ref()?, config.n);
         let is_round = self.has_note(own, |_, it| matches!(it, Note::Prepares { .. }));
         let have_voted = || said.each(|node| self.has_voted(own, node));
+        let is_changing = || {
+            let changes = |it: &Command| matches!(it, Command::ChangeTopology(_));
+            self.has_leaders() && self.record.commands().any(changes)
+        };
         // In a round of consensus, it shows in a vote that does not raise the count.
         let is_moving = || {
             let counts = self.record.notes().filter_map(|(_, note)| match *note {
@@ -153,6 +157,7 @@ impl Case<'_> {
                 let w = own.sent.overrides.w.unwrap_or(config.w);
                 !is_round && [said.number("w"), said.number("n")] == [w, n]
             }
+            () if is("The write waited for a majority of the replicas, which") => is_changing(),
             () if is("The write waited for a majority") => {
                 let [needed, of] = ["needed", "n"].map(|it| said.number(it));
                 (is_round || self.has_leaders()) && needed == of / 2 + 1 && self.has_needed(needed)
@@ -160,13 +165,10 @@ impl Case<'_> {
             () if is("The write took a round") => {
                 is_round && self.has_needed(said.number("needed"))
             }
-            () if is("The write waited for {needed} replicas") => {
-                self.has_leaders() && self.has_needed(said.number("needed"))
-            }
             () if is("Its token range was moving") => is_moving(),
             () if is("Acknowledged by") => {
                 let count = said.nodes("nodes").len() as u8;
-                have_voted() && (self.has_needed(count) || is_moving())
+                have_voted() && (self.has_needed(count) || is_moving() || is_changing())
             }
             () if is("{node} needed {needed} of {n}") || is("{node} gave up with") => {
                 let has_missed = |it: &Request| {
@@ -282,7 +284,7 @@ impl Case<'_> {
             () if is("The read waited on {nodes} until") => said.each(|node| {
                 has!(self, EventKind::Noted { node: it, note: Note::AwaitsDecision { .. } } if *it == node)
             }),
-            () if is("The read could not get") => said.each(|node| {
+            () if is("The request could not get") => said.each(|node| {
                 let is_stopped = |it: &&Entry| {
                     let is_own = it.event.kind.request() == Some(self.request.id);
                     is_own && is_disturbed(it) && ends(&it.event.kind).is_some_and(|it| it.contains(&node.into()))
@@ -405,6 +407,9 @@ impl Case<'_> {
                 self.record.notes().any(|it| it.0 == node && matches!(it.1, Note::GraceEnded { .. }))
             }),
             () if is("The update of its index entry") => self.request.sent.key.is_entry(),
+            () if is("Replication between the regions read an older") => self.requests().any(|it| {
+                it.sent.client == ClientId::REPLICATION && self.record.is_surely_old(it, &it.sent.key)
+            }),
             () if is("That write had not arrived in the region") || is("Replication between") => {
                 self.script.contains("replicate")
             }
@@ -582,6 +587,7 @@ impl Case<'_> {
             it.event.seq > self.chain[0].event.seq
                 && request.is_some_and(|it| {
                     it.sent.client == ClientId::REPLICATION
+                        && self.requests().any(|write| write.writes(&it.sent.key))
                         && it.acknowledged().is_none()
                         && it.answer.as_ref().is_none_or(|it| it.failure().is_some())
                 })
@@ -642,6 +648,9 @@ impl Case<'_> {
                     self.record.writes(&own.sent.key).any(|it| !it.sent.action.depends_on_found());
                 !has_plain
                     || !self.script.contains("sloppy") && config.w + config.w.max(n / 2 + 1) > n
+            }
+            () if english.starts_with("This quorum needs the votes of all") => {
+                said.number("n") == n && self.has_needed(n)
             }
             () if english.starts_with("A quorum of") => {
                 said.number("n") <= n + 1
