@@ -58,7 +58,8 @@ impl Inquiry<'_, '_> {
         };
         let sentence = match account.quorum() {
             Quorum::Majority
-                if needed == n / 2 + 1 && !(account.has_log && nodes.len() != needed.into()) =>
+                if needed == n / 2 + 1
+                    && !(account.has_log && nodes.len() != usize::from(needed)) =>
             {
                 phrase!("The write waited for a majority: {needed} of {n} replicas.", needed, n)
             }

@@ -174,6 +174,18 @@ fn traffic_is_explained_by_one_of_its_failures_and_has_no_replays() {
 }
 
 #[test]
+fn a_failure_under_traffic_has_the_cause_of_the_overload() {
+    for (script, words) in [
+        ("workload rate=900", "New requests alone fill the capacity"),
+        ("workload rate=150 items=1", "The hot key"),
+        ("capacity C 10; set r=3 w=3; workload rate=80", "Most other nodes are faster than C"),
+    ] {
+        let text = run(&mut played("capacity=100", &format!("{script}; run 6s")), "why").unwrap();
+        assert!(text.contains(words), "{text}");
+    }
+}
+
+#[test]
 fn a_retry_storm_names_the_traffic_its_rush_and_the_retries() {
     let script = "workload rate=100 retries=3; run 2s; workload 3s rate=330; run 7s";
     let text = run(&mut played("capacity=100", script), "why").unwrap();
@@ -197,7 +209,7 @@ fn each_row_says_what_its_replay_gave() {
     let two_walls = "crash C; split C; PUT via=B; run 2s; heal; restart C; get Gates 14 via=C";
     assert_eq!(
         effects(&played("r=1 handoff=off network=ideal", two_walls)),
-        [NoCure, NoCure, Cure]
+        [NoCure, NoCure, Cure, Cure]
     );
 }
 

@@ -229,7 +229,7 @@ fn replication_between_regions_can_overwrite_a_write() {
         eu-west-1: put T k '{"v":6}'
         run 12s
         eu-west-1: get T k"#;
-    check(script, &["w=1", "wipe A"], &["later wrote it over that write"]);
+    check(script, &["r=2", "w=1", "wipe A"], &["later wrote it over that write"]);
 }
 
 #[test]

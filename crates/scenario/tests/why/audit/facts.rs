@@ -468,9 +468,10 @@ impl Case<'_> {
                     && !page.iter().any(|it| write.may_write(it))
                     && !self.record.writes(&write.sent.key).any(is_later)
             }),
-            () if is("{client} had deleted") => {
-                self.requests().any(|it| it.writes(key) && it.may_write(&None))
-            }
+            () if is("{client} had deleted") => self.requests().any(|it| {
+                let is_own = it.writes(key) || it.sent.client.is_service() && it.sent.key == *key;
+                is_own && it.may_write(&None)
+            }),
             () if is("{client} had written that version") || is("{client} wrote") => {
                 writers.next().is_some()
             }
