@@ -96,11 +96,11 @@ impl Metrics {
     }
 
     pub(super) fn observe_all(&mut self, events: &[Event]) {
-        self.observed += events.len() as u64;
         events.iter().for_each(|event| self.add(event));
     }
 
     fn add(&mut self, event: &Event) {
+        self.observed += 1;
         self.activity.move_to(event.at);
         self.activity.observe_demand(event);
         self.lost_writes += u64::from(event.lost_writes());

@@ -202,7 +202,12 @@ impl World {
             (Action::Page(asked), Answer::Page(page)) => {
                 self.judge_page(request, asked, page, began)
             }
-            _ => self.judge_item(request, answer, &expected),
+            _ => match self.judge_item(request, answer, &expected) {
+                Verdict::Fresh if !is_write && self.may_lack_origin(request, &expected) => {
+                    Verdict::Unknown
+                }
+                verdict => verdict,
+            },
         };
         let is_new_loss = matches!(&verdict, Verdict::Erased(write) if self.count_loss(write));
         let version = match answer {
@@ -219,6 +224,13 @@ impl World {
             Some(outranked) => (outranked, true),
             None => (verdict, is_new_loss),
         }
+    }
+
+    /// Whether another region may have had a newer write of an item when the run began.
+    fn may_lack_origin(&self, request: &ClientRequest, expected: &Record) -> bool {
+        self.origin != Origin::Fresh
+            && self.global_table(request.key.table()).is_some()
+            && expected.newest.as_ref().is_none_or(|it| it.request.is_none())
     }
 
     /// Adds an acknowledged write. Returns the verdict on it if it is lost.
