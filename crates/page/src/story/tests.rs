@@ -97,3 +97,12 @@ fn status_count_and_marks_agree_on_the_votes_of_a_failed_write() {
         assert!(story.status(None).detail.starts_with(&format!("{marks} of 3 votes")));
     }
 }
+
+#[test]
+fn a_read_after_a_restore_is_compared_with_the_snapshot() {
+    let story = story_of(
+        "cluster nodes=3 r=1 w=1\nput T k '{}' w=3\nsplit C\nput T k '{\"v\":2}' via=A\n\
+         snapshot s\nrestore s\nget T k via=C",
+    );
+    assert_eq!(story.status(None).title, "Read returned an older version");
+}

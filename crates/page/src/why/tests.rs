@@ -115,7 +115,6 @@ fn the_status_tells_what_a_response_lacks() {
             "split B;PUT;crash B;heal;replace B;run 60s;get Gates 14 r=3",
             "Read missed a lost write: gate 16",
         ),
-        ("split C;PUT;snapshot s;restore s;get Gates 14 via=C", "Read returned an older version"),
         ("split B;PUT;crash B;heal;scan Gates", "Stale answer"),
     ] {
         let status = headline(&gates(&script.replace("PUT", put))).status;

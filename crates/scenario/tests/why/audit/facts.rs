@@ -376,7 +376,7 @@ impl Case<'_> {
                 let writes = Vec::from_iter(self.requests().filter_map(Request::acknowledged));
                 self.request.sent.action.is_write() || copies.all(|it| !writes.contains(&it.stamp)) || writes.len() > 1
             }
-            () if is("The write was stored on {nodes} nevertheless") || is("The write is stored on") => {
+            () if is("The write was stored on {nodes} nevertheless") => {
                 self.requests().any(|it| it.has_failed() && self.has_stored_own(it))
                     && said.each(|node| has_stored(node, &|_| true))
             }
