@@ -316,10 +316,10 @@ impl Activity {
 }
 
 fn changes_demand(command: &Command) -> bool {
-    use Command::{Crash, Heal, Pause, Restart, Resume, Split, Wipe};
+    use Command::{ChangeTopology, Crash, Heal, Pause, Restart, Resume, Split, Wipe};
     use Command::{SetCapacity, SetQuorum, SetRate, StartRetrying, StartWorkload};
     matches!(command, StartWorkload(_) | StartRetrying(..) | SetRate(..))
-        || matches!(command, SetCapacity(_) | SetQuorum { .. })
+        || matches!(command, SetCapacity(_) | SetQuorum { .. } | ChangeTopology(_))
         || matches!(
             command,
             Crash(_) | Wipe(_) | Restart(_) | Pause(_) | Resume(_) | Split(_) | Heal

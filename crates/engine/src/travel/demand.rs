@@ -6,7 +6,7 @@ use crate::protocol::{Cost, WorkOrigin};
 use crate::storage::ItemKey;
 
 /// A key with this share of some work, in percent, brings most of it. The rest above a half allows for chance.
-const MOST: f64 = 55.0;
+const MOST: f64 = 60.0;
 
 /// How some work has reached a node.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -26,6 +26,8 @@ const LONGEST: Duration = Duration::from_ms(5_000);
 const REPEATING: Duration = Duration::from_ms(2_000);
 /// From this share of its capacity on, a node's demand explains its long queue.
 const FULL: f64 = 0.85;
+/// A queue surely shrinks if this share of the capacity is left for it.
+const DRAINING: f64 = 0.25;
 /// The share of its capacity that a node gives to background work while requests wait.
 const BACKGROUND: f64 = 0.1;
 /// Nodes share one figure if their demand is at least this part of the highest.
@@ -298,10 +300,13 @@ impl<'a> Cluster<'a> {
         let could_cope =
             |it: &&Member| it.capacity() > member.capacity() && FULL * it.capacity() > demand;
         let is_slow = 2 * self.members.iter().filter(could_cope).count() >= self.members.len();
-        // If each node stores the key, any other keys would bring it the same work.
+        let is_cause = |key: &&ItemKey| {
+            let owners = self.world.owners(key);
+            // If each node stores the key, any other keys would bring it the same work.
+            !key.is_entry() && owners.contains(&member.node) && owners.len() < self.members.len()
+        };
         let keys = self.metrics.activity().keys.get(member.node.index());
-        let hot_key = keys.and_then(|keys| keys.hot_key());
-        Some(match hot_key.filter(|key| self.world.owners(key).len() < self.members.len()) {
+        Some(match keys.and_then(|keys| keys.hot_key()).filter(is_cause) {
             _ if is_slow && !self.is_full() => OverloadCause::SlowNode(strain),
             Some(key) => OverloadCause::HotKey(key.clone()),
             None => OverloadCause::TooLittleCapacity(strain, OtherNodes::None),
@@ -316,7 +321,12 @@ impl<'a> Cluster<'a> {
             && index_updates >= BACKGROUND * capacity
             && for_queue + index_updates >= FULL * capacity;
         let keys = self.metrics.activity().keys.get(member.node.index()).filter(|_| is_cause)?;
-        Some(OverloadCause::IndexUpdates { hot_key: keys.hot_entry().cloned() })
+        // Updates travel in batches, and one key can fill a batch without being hot.
+        let is_hot = |key: &&ItemKey| {
+            let mut hottest = self.metrics.activity().hottest_of_indexes();
+            hottest.any(|(entry, percent)| entry.is_beside(key) && percent > 50.0)
+        };
+        Some(OverloadCause::IndexUpdates { hot_key: keys.hot_entry().filter(is_hot).cloned() })
     }
 
     /// Returns the backlog of a queue that is from before its limit, so that little joins it.
@@ -336,7 +346,7 @@ impl<'a> Cluster<'a> {
     fn working_off(&self, member: &Member, joining: f64, error: f64) -> Option<OverloadCause> {
         let (capacity, work) = (member.capacity(), self.world.work_ahead(member.node));
         let left = capacity - joining - member.rates.background.min(BACKGROUND * capacity);
-        let is_sure = left >= (3.0 * error).max((1.0 - FULL) * capacity);
+        let is_sure = left >= (3.0 * error).max(DRAINING * capacity);
         is_sure.then(|| OverloadCause::Backlog(Duration((work.0 as f64 * capacity / left) as u64)))
     }
 

@@ -87,19 +87,11 @@ fn with_overload(overload: Overload, world: &World, metrics: &Metrics) -> String
                 nodes
             )
         }
-        OverloadCause::HotKey(key) => match hottest::index_of(&key) {
-            Some(index) => text!(
-                "The hot key {key} of the index {index} overloads {nodes}.",
-                key = key.partition_text(),
-                index,
-                nodes
-            ),
-            None => text!(
-                "The hot key {key} overloads {nodes}. Other nodes cannot help with that key.",
-                key = key.partition_text(),
-                nodes
-            ),
-        },
+        OverloadCause::HotKey(key) => text!(
+            "The hot key {key} overloads {nodes}. Other nodes cannot help with that key.",
+            key = key.partition_text(),
+            nodes
+        ),
         OverloadCause::SlowNode(strain) => with_strain(nodes, strain, None),
         OverloadCause::TooLittleCapacity(strain, others) => {
             with_strain(nodes, strain, Some(others))
@@ -123,7 +115,7 @@ fn with_overload(overload: Overload, world: &World, metrics: &Metrics) -> String
             index = hottest::index_of(&key).unwrap_or_default()
         ),
         OverloadCause::IndexUpdates { hot_key: None } => {
-            text!("Writes and their index updates take all the time of {nodes}.", nodes)
+            text!("Requests and index updates take all the time of {nodes}.", nodes)
         }
         OverloadCause::RingChanged => text!(
             "The ring has changed, so nodes discard their queues, and open requests begin again."

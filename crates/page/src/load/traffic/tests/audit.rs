@@ -73,7 +73,7 @@ fn case(seed: u64) -> Case {
 #[derive(Default)]
 struct Second {
     busy_us: u64,
-    /// Whether it has refused or dropped an operation, or let one wait for a fifth of a second.
+    /// Whether it has refused or dropped an operation, or made one wait for a fifth of a second.
     has_delayed: bool,
     /// The operations that have come to its queue, and the updates of its index entries, by partition key.
     requests: BTreeMap<String, u32>,
@@ -147,7 +147,12 @@ impl Audit {
                     let operations = if *kind == MessageKind::Query { 3 } else { 1 };
                     let second = nodes.entry(*node).or_default();
                     *second.requests.entry(key.unwrap_or_default()).or_default() += operations;
-                    second.has_delayed |= matches!(event.kind, EventKind::Unserved { .. });
+                    second.has_delayed |= match event.kind {
+                        EventKind::Queued { ahead, .. } => world
+                            .queue(*node)
+                            .is_some_and(|it| 5 * ahead * operations >= it.capacity),
+                        _ => true,
+                    };
                 }
                 EventKind::Served { node, waited, .. }
                 | EventKind::Unserved { node, waited, .. } => {
