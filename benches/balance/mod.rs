@@ -14,7 +14,7 @@ mod offline;
 
 use ringscope::base::{NodeId, RandomStream, VirtualTime};
 use ringscope::data::{Key, TableName};
-use ringscope::protocol::load::{Change, Load, OfMean, Policy, RangeLoad, Reason, Report};
+use ringscope::protocol::load::{Change, Load, OfMean, Policy, RangeLoad, Reason};
 use ringscope::quorum::balancer::{Balancer, Meter, Picture, Place, Reports, Trial, hottest};
 use ringscope::ring::{PreferenceLists, Ring, Vnode, Weight, Zone};
 use ringscope::storage::ItemKey;
@@ -185,7 +185,7 @@ impl Cluster {
         let now = self.now(0);
         let mut reports = Reports::default();
         for (number, meter) in (0..NODES).zip(&mut self.meters) {
-            reports.merge(NodeId(number), Report { at: now, ranges: meter.report(now) });
+            reports.merge(NodeId(number), meter.report(now));
         }
         let loads = reports.by_range(self.lists.ring());
         let decision = self.balancer.decide(&Picture {
@@ -194,7 +194,8 @@ impl Cluster {
             lists: &self.lists,
             loads: &loads,
             weights: &WEIGHTS,
-            closed: &[],
+            capacities: &[],
+            other_loads: &[],
         });
         let step = decision.steps.first().filter(|_| decision.reason == Reason::Acts)?;
         Some((step.change, step.bytes))

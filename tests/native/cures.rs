@@ -80,6 +80,21 @@ fn the_balancer_leaves_a_weak_node_to_the_quorums_that_hide_it() {
     assert!(percent_succeeded(&measure(session, 30)) >= 99, "{}", run(session, "balancer"));
 }
 
+/// The writes that time out at C become hints, which overload most other nodes.
+#[test]
+fn the_balancer_counts_hints_and_says_that_capacity_is_lacking() {
+    let [mut off, mut on] = ["off", "throughput"].map(|policy| {
+        let settings = "nodes=7 n=2 r=1 w=1 vnodes=6 capacity=15 timeout=2s seed=3";
+        let load = "slow C 1500ms\nworkload rate=34 reads=0 items=60\nrun 300s";
+        start(&format!("{settings} balancer={policy}"), load)
+    });
+    let [without, with] = [&mut off, &mut on].map(|it| percent_succeeded(&measure(it, 60)));
+    assert!(with >= without, "{with}% succeed with the balancer, and {without}% without");
+    shows(&mut on, "balancer", "only more capacity would help");
+    let (_, of_a, _) = world(&on).node(NodeId(0)).unwrap().loads()[0];
+    assert!(of_a.reads > 15_000, "A is fully busy, and its load is {of_a:?}");
+}
+
 #[test]
 fn the_balancer_comes_to_rest_close_to_the_capacity() {
     let settings = "nodes=6 vnodes=4 n=1 r=1 w=1 capacity=100 queue=20 balancer=throughput";

@@ -56,6 +56,9 @@ pub(crate) trait Node: Any + Send + Sync + UnwindSafe + RefUnwindSafe {
         }
     }
 
+    /// Learns of work that it has been given, for its balancer. `message` is the one that waits for that work.
+    fn count_work(&mut self, _now: VirtualTime, _: &Cost, _message: Option<&Message>) {}
+
     /// Loses the memory. Of the records that were not durable, the oldest `survived` are on the disk.
     fn crash(&mut self, survived: usize);
 

@@ -9,8 +9,7 @@ use crate::protocol::{
 use crate::storage::{Held, ItemKey};
 
 impl Node {
-    /// Returns the cost of a message. The balancer counts it now, so that it measures what is asked of
-    /// this node, and not only what the node manages to do.
+    /// Returns the cost of a message.
     pub(super) fn cost_of(&mut self, now: Reading, message: &Message) -> Charge {
         use WorkOrigin::{FirstAttempt, Hint, IndexUpdate, Repair, Transfer};
         self.time = now;
@@ -20,10 +19,7 @@ impl Node {
             Body::Repair { key, .. } if self.settings.modes.repair != ReadRepair::Blocking => {
                 return Charge::Background(vec![Cost::of_item(key, Repair)]);
             }
-            Body::Write { key, hint: Some(_), .. } => {
-                self.meter_operations(message, [key], 1);
-                Cost::of_item(key, Hint)
-            }
+            Body::Write { key, hint: Some(_), .. } => Cost::of_item(key, Hint),
             Body::Write { key, .. }
             | Body::Read { key, .. }
             | Body::ReadConsistent { key }
@@ -31,17 +27,12 @@ impl Node {
             | Body::Repair { key, .. }
             | Body::RepairConsistent { key, .. }
             | Body::Prepare { key, .. }
-            | Body::Accept { key, .. } => {
-                self.meter_operations(message, [key], 1);
-                Cost::of_item(key, FirstAttempt)
-            }
+            | Body::Accept { key, .. } => Cost::of_item(key, FirstAttempt),
             Body::PageRepair { entries, .. } => Cost::of_batch(entries.len(), FirstAttempt),
             Body::PageAsk(ask) => {
                 let entries = self.reader().part_of(ask).entries;
-                let operations = Cost::of_page(entries.len());
-                self.meter_operations(message, entries.iter().map(|entry| &entry.key), operations);
                 let key = entries.first().filter(|_| !ask.page.is_scan()).map(|it| it.key.clone());
-                Cost { operations, origin: FirstAttempt, key }
+                Cost { operations: Cost::of_page(entries.len()), origin: FirstAttempt, key }
             }
             Body::Handoff { hints, .. } if body.kind() == MessageKind::Index => {
                 let costs = hints.iter().map(|(key, _)| Cost::of_item(key, IndexUpdate));

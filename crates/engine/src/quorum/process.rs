@@ -8,7 +8,7 @@ use crate::base::{Incarnation, NodeId, VirtualTime};
 use crate::data::TableName;
 use crate::partition::Directory;
 use crate::protocol;
-use crate::protocol::{Charge, Effects, Message, NodeInput, NodeSettings, Reading};
+use crate::protocol::{Charge, Cost, Effects, Message, NodeInput, NodeSettings, Reading};
 use crate::ring::Epoch;
 use crate::storage::{Record, Store};
 
@@ -59,6 +59,10 @@ impl protocol::Node for Process {
 
     fn cost_of(&mut self, now: Reading, message: &Message) -> Charge {
         self.node.as_mut().map_or(Charge::Free, |node| node.cost_of(now, message))
+    }
+
+    fn count_work(&mut self, now: VirtualTime, cost: &Cost, message: Option<&Message>) {
+        self.node.iter_mut().for_each(|node| node.meter_work(now, cost, message));
     }
 
     fn is_obsolete(&self, message: &Message) -> bool {

@@ -20,7 +20,7 @@ fn runs_have_their_digests() {
 
 /// The engine's behaviour under each exact tag: a digest of the digests of all runs. Rows are only
 /// ever added.
-const BEHAVIOURS: [(u32, &str); 20] = [
+const BEHAVIOURS: [(u32, &str); 21] = [
     (5, "795b8da6"),
     (6, "3e013c55"),
     (7, "0522af42"),
@@ -41,6 +41,7 @@ const BEHAVIOURS: [(u32, &str); 20] = [
     (22, "36b00db6"),
     (23, "5358c620"),
     (24, "c212005e"),
+    (25, "de747a9b"),
 ];
 
 /// An engine that behaves differently must not continue the snapshots of this one bit for bit.

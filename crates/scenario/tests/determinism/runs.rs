@@ -84,7 +84,7 @@ pub const RUNS: [Run; 14] = [
         name: "overload",
         script: include_str!("overload"),
         trace: "a843c499ce812c50e5ecbc7cd7ea8883",
-        state: "99dd3a672d110ce90df55157e5291b7e",
+        state: "e863ff0c06dc37c82d4abdc27784f8a5",
     },
     Run {
         name: "numbered",

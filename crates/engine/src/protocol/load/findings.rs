@@ -148,16 +148,21 @@ impl fmt::Display for Finding {
         {
             write!(f, "{node} has the highest load, {bears}: ")?;
         }
-        f.write_str(match self.reason {
-            Reason::Off => "the balancer is off",
-            Reason::Quiet => "too little load to balance",
-            Reason::Even => "balanced",
-            Reason::Waits => "overloaded, waiting to see if it lasts",
-            Reason::Acts => "overloaded, moving token ranges",
-            Reason::HotKey => "overloaded by a hot key, and moving it would not help",
-            Reason::Stuck => "overloaded, but no possible move would help",
-            Reason::Away => "paused while a node is down",
-            Reason::LacksCapacity => "all nodes are overloaded, so only more capacity would help",
-        })
+        // A node with a capacity can be far above the mean, and still have time to spare.
+        let has_time = self.hottest.zip(self.safe).is_some_and(|((_, load), safe)| load <= safe);
+        let state = if has_time { "unbalanced" } else { "overloaded" };
+        match self.reason {
+            Reason::Off => f.write_str("the balancer is off"),
+            Reason::Quiet => f.write_str("too little load to balance"),
+            Reason::Even => f.write_str("balanced"),
+            Reason::Waits => write!(f, "{state}, waiting to see if it lasts"),
+            Reason::Acts => write!(f, "{state}, moving token ranges"),
+            Reason::HotKey => write!(f, "{state} by a hot key, and moving it would not help"),
+            Reason::Stuck => write!(f, "{state}, but no possible move would help"),
+            Reason::Away => f.write_str("paused while a node is down"),
+            Reason::LacksCapacity => {
+                f.write_str("all nodes are overloaded, so only more capacity would help")
+            }
+        }
     }
 }

@@ -113,6 +113,8 @@ pub struct Report {
     pub at: VirtualTime,
     /// By the end of each token range, in order.
     pub ranges: Vec<(Token, RangeLoad)>,
+    /// The operations that belong to none of them, in thousandths per second.
+    pub other: u64,
 }
 
 impl Report {
@@ -120,6 +122,7 @@ impl Report {
     pub fn is_sound(&self) -> bool {
         self.ranges.is_sorted_by(|(one, _), (next, _)| one < next)
             && self.ranges.iter().all(|(_, load)| load.is_sound())
+            && self.other <= Load::MOST
     }
 }
 

@@ -8,23 +8,15 @@
 //!               acts    rests
 //! ```
 //!
-//! Rates are counts of requests, which vary by chance: their standard deviation is about the square
-//! root of the count. Both lines are raised by two standard deviations. A token that was moved
-//! is not moved again for a minute.
-//!
-//! Nodes with a capacity have a third line: nine tenths of that capacity. No move takes a node beyond it. The
-//! nodes keep a larger reserve if no request fails yet, because quorums hide the overloaded nodes, and if all
-//! together may be unable to do the work.
-//!
-//! Close to such a limit, chance alone can suggest a move. So each *doubtful* move raises the third line and
-//! the reserve a little, until the load changes. It also lengthens the wait before the next move, unless the
-//! overload is beyond doubt: three looks in a row see mostly the same requests. That brings the balancer to rest.
+//! The [rule](super::rule) says whether a node is above a line, and which nodes can take its load. A token
+//! that was moved is not moved again for a minute.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
 use super::plan::{Aim, hottest, plan};
+use super::rule::{NodeLoad, Rule, highest_line};
 use super::trial::Trial;
 use crate::base::{Duration, NodeId, VirtualTime};
 use crate::protocol::load::{Change, Finding, HotKey, OfMean, Policy, RangeLoad, Reason, Step};
@@ -36,27 +28,13 @@ pub const BEGIN: OfMean = OfMean(1_150);
 pub const REST: OfMean = OfMean(1_080);
 /// Looks in a row that must find a node above [`BEGIN`].
 const LOOKS: u8 = 3;
-/// Each doubtful move adds as many looks again, up to this number.
-const MOST_LOOKS: u8 = 12;
+/// About so many looks make up the mean load of a node.
+const AVERAGED: u8 = 16;
 /// A moved token is not moved again for this long.
 const COOL_DOWN: Duration = Duration::from_ms(60_000);
 /// The least mean load worth balancing: in bytes, and in thousandths of units per second.
 const LEAST_BYTES: u64 = 4_096;
 const LEAST_UNITS: u64 = 1_000;
-/// Number of seconds that rates cover.
-const MEMORY_S: u64 = 8;
-
-/// Number of doubtful moves that together tighten the limits by one measuring error.
-const MOVES_PER_ERROR: u64 = 4;
-
-/// The capacity of a whole cluster, and the slack of its quorums.
-#[derive(Clone, Copy)]
-pub(crate) struct Room {
-    /// The load that they can carry together, in the proportions of their weights.
-    pub capacity: u64,
-    /// Number of an item's replicas that no quorum has to wait for.
-    pub spare_replicas: usize,
-}
 
 /// The input of a decision.
 pub struct Picture<'a> {
@@ -67,8 +45,18 @@ pub struct Picture<'a> {
     pub loads: &'a [RangeLoad],
     /// By node number: the proportions in which nodes should share the load.
     pub weights: &'a [Weight],
-    /// Nodes that cannot take more load at the moment.
-    pub closed: &'a [NodeId],
+    /// By node number, and empty without capacities: the most load that each can carry, and its load that
+    /// belongs to none of its token ranges, such as hints.
+    pub capacities: &'a [u64],
+    pub other_loads: &'a [u64],
+}
+
+impl Picture<'_> {
+    /// Returns the figures of a node that has this load.
+    fn load(&self, trial: &Trial, node: NodeId, measured: u64) -> NodeLoad {
+        let capacity = self.capacities.get(node.index()).copied();
+        NodeLoad { measured, fair: trial.fair(node), capacity }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,7 +64,7 @@ pub struct Decision {
     /// The node with the highest load relative to its fair share.
     pub hottest: Option<(NodeId, OfMean)>,
     pub reason: Reason,
-    /// The third line, if there is one.
+    /// The highest line of nodes with a capacity.
     pub safe: Option<OfMean>,
     /// The changes to make, in this order.
     pub steps: Vec<Step>,
@@ -98,95 +86,72 @@ impl Decision {
 /// The balancer's state between two looks.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Balancer {
-    acts: bool,
-    /// Looks in a row that found a node above [`BEGIN`].
+    /// Looks in a row that found a node above the line. From [`LOOKS`] on, the balancer acts.
     looks: u8,
     moved: Vec<(Token, VirtualTime)>,
-    /// Their number, and the load of a full node at the first one.
-    doubtful_moves: (u8, OfMean),
+    /// By node number: the mean load of the latest looks, and their number.
+    means: Vec<u64>,
+    averaged: u8,
 }
 
 impl Balancer {
     /// Looks at the load of all nodes and decides.
     pub fn decide(&mut self, picture: &Picture) -> Decision {
-        self.decide_within(picture, None)
-    }
-
-    /// Does the same for nodes that may have capacities.
-    pub(crate) fn decide_within(&mut self, picture: &Picture, room: Option<Room>) -> Decision {
-        let &Picture { now, policy, lists, loads, weights, closed } = picture;
-        let mut trial = Trial::new(lists, loads, weights, policy);
-        let worst = hottest(&trial, &[]);
+        let &Picture { now, policy, lists, loads, weights, other_loads, .. } = picture;
+        let trial = Trial::with_other_loads(lists, loads, other_loads, weights, policy);
         let mut decision = Decision {
-            hottest: worst,
-            reason: Reason::Quiet,
+            hottest: hottest(&trial, &[]),
+            reason: if policy == Policy::Off { Reason::Off } else { Reason::Quiet },
             safe: None,
             steps: vec![],
             hot_keys: vec![],
         };
-        let Some((node, bears)) = worst.filter(|_| !is_quiet(&trial, policy)) else {
-            (self.acts, self.looks) = (false, 0);
-            if policy == Policy::Off {
-                decision.reason = Reason::Off;
-            }
+        if is_quiet(&trial, policy) {
+            self.looks = 0;
             return decision;
-        };
-        let chance = noise(trial.fair(node), policy);
-        decision.hot_keys = hot_keys(&trial, lists, loads, policy, raised(REST, chance));
-        // The load at which any node is fully busy.
-        let full = room.map(|room| OfMean::of(room.capacity, trial.bears()));
-        let is_hidden = room.zip(full).is_some_and(|(room, full)| hides(&trial, room, full));
-        let caution = full.map_or(OfMean(0), |full| self.caution(full, chance));
-        let safe = full.and_then(safe_load).map(|line| raised(line, caution));
-        let lacks_capacity = full.is_some() && safe.is_none() && !is_hidden;
-        decision.safe = safe;
-        decision.reason = match self.look(bears, chance, safe) {
-            Reason::Even if lacks_capacity => Reason::LacksCapacity,
-            // A wait could only end in the same finding.
-            Reason::Waits if full.is_some_and(|full| are_all_above(&trial, full)) => {
-                Reason::LacksCapacity
-            }
-            reason => reason,
-        };
+        }
+        self.average(&trial);
+        let rule = Rule { policy, line: if self.looks == LOOKS { REST } else { BEGIN } };
+        let load = |node| picture.load(&trial, node, trial.heat(node));
+        let (sources, mut stay): (Vec<_>, Vec<_>) =
+            trial.members().partition(|it| rule.is_source(load(*it)));
+        let capacity: Option<u64> = trial.members().map(|node| load(node).capacity).sum();
+        decision.safe = capacity.map(|all| OfMean::of(highest_line(all), trial.bears()));
+        decision.hot_keys = hot_keys(&trial, picture);
+        decision.reason = self.look(!sources.is_empty());
+        if capacity.is_some_and(|all| trial.bears() >= all)
+            && !trial.members().any(|node| rule.has_room(load(node)))
+        {
+            decision.reason = Reason::LacksCapacity;
+        }
         if decision.reason != Reason::Acts {
             return decision;
         }
+
         self.moved.retain(|(_, at)| now.since(*at) < COOL_DOWN);
-        let binds = decision.hot_keys.iter().filter(|hot| hot.overloads_any_owner);
-        let bound: Vec<NodeId> = binds.flat_map(|hot| hot.owners.iter().copied()).collect();
-        let is_fresh = |token| self.moved.iter().any(|(moved, _)| *moved == token);
-        let error = noise(trial.members().map(|it| trial.fair(it)).max().unwrap_or(0), policy);
-        // Among many looks, some underestimate the whole load by more than the error.
-        let reserve = raised(error, caution);
-        let is_risky = is_hidden || full.is_some_and(|full| full <= raised(OfMean(1_000), reserve));
-        let aim = Aim {
-            goal: lowered(raised(REST, OfMean(chance.0 / 2)), safe),
-            ceiling: full.map(|full| ceiling(full, reserve, is_risky)),
-            unrelievable: &bound,
-            closed,
-            was_moved_recently: &is_fresh,
+        let immovable = decision.hot_keys.iter().filter(|hot| hot.overloads_any_owner);
+        stay.extend(immovable.flat_map(|hot| &hot.owners));
+        // Among many looks, one finds a full node low by chance. So a target counts with at least its mean.
+        let is_target = |node: NodeId, after: u64| {
+            let before = picture.load(&trial, node, trial.heat(node).max(self.means[node.index()]));
+            rule.is_target(before, after.saturating_sub(trial.heat(node)))
         };
-        decision.steps = plan(&mut trial, &aim);
-        if decision.steps.is_empty() {
-            let is_hot = decision.hot_keys.iter().any(|hot| hot.owners.contains(&node));
-            decision.reason = match () {
-                () if is_hot => Reason::HotKey,
-                () if lacks_capacity => Reason::LacksCapacity,
-                () => Reason::Stuck,
-            };
-        } else if is_risky || bears <= raised(BEGIN, chance) {
-            self.doubtful_moves.0 = self.doubtful_moves.0.saturating_add(1);
+        let aim = Aim {
+            goal: decision.safe.map_or(REST, |safe| safe.min(REST)),
+            unrelievable: &stay,
+            has_room: &is_target,
+            was_moved_recently: &|token| self.moved.iter().any(|(moved, _)| *moved == token),
+        };
+        decision.steps = plan(&mut trial.clone(), &aim);
+        if let Some(step) = decision.steps.first() {
+            self.expect(step.change, trial);
+        } else {
+            let has_hottest =
+                |hot: &HotKey| decision.hottest.is_some_and(|(it, _)| hot.owners.contains(&it));
+            let is_hot = decision.hot_keys.iter().any(has_hottest);
+            decision.reason = if is_hot { Reason::HotKey } else { Reason::Stuck };
         }
         decision
-    }
-
-    /// Returns by how much the doubtful moves under the present load have tightened the limits.
-    fn caution(&mut self, full: OfMean, chance: OfMean) -> OfMean {
-        let (moves, OfMean(before)) = self.doubtful_moves;
-        if moves == 0 || full.0.abs_diff(before) > before / 8 + full.0 * chance.0 / 1_000 {
-            self.doubtful_moves = (0, full);
-        }
-        OfMean(chance.0 * u64::from(self.doubtful_moves.0) / MOVES_PER_ERROR)
     }
 
     /// Records a change that was made, so that its tokens are not moved again for a while.
@@ -199,58 +164,39 @@ impl Balancer {
 
     /// Whether this state is possible. It comes from a snapshot, which may be damaged.
     pub fn is_sound(&self) -> bool {
-        self.looks <= MOST_LOOKS
+        self.looks <= LOOKS
+            && self.averaged <= AVERAGED
+            && self.means.iter().all(|mean| *mean < u64::MAX / 4)
     }
 
-    /// Compares the load of the hottest node with the lines.
-    fn look(&mut self, bears: OfMean, chance: OfMean, safe: Option<OfMean>) -> Reason {
-        let line = if self.acts { REST } else { BEGIN };
-        if bears <= lowered(raised(line, chance), safe) {
-            (self.acts, self.looks) = (false, 0);
-            return Reason::Even;
+    /// Adds a look to the mean load of each node.
+    fn average(&mut self, trial: &Trial) {
+        self.averaged = (self.averaged + 1).min(AVERAGED);
+        let looks = u64::from(self.averaged);
+        for node in trial.members() {
+            self.means.resize(self.means.len().max(node.index() + 1), 0);
+            let mean = &mut self.means[node.index()];
+            *mean = *mean - *mean / looks + trial.heat(node) / looks;
         }
-        let may_be_chance = safe.is_some() && bears <= raised(BEGIN, OfMean(2 * chance.0));
-        let doubts = if may_be_chance { self.doubtful_moves.0 } else { 0 };
-        let needed = LOOKS.saturating_mul(doubts).saturating_add(LOOKS).min(MOST_LOOKS);
-        self.looks = (self.looks + 1).min(needed);
-        self.acts |= self.looks == needed;
-        if self.acts { Reason::Acts } else { Reason::Waits }
     }
-}
 
-fn raised(line: OfMean, by: OfMean) -> OfMean {
-    OfMean(line.0 + by.0)
-}
+    /// Adds the effect of a change to the means. The meters need some seconds to show it.
+    fn expect(&mut self, change: Change, mut trial: Trial) {
+        for (node, heat) in trial.outcome(change).unwrap_or_default().heats {
+            let mean = &mut self.means[node.index()];
+            *mean = (*mean + heat).saturating_sub(trial.heat(node));
+        }
+    }
 
-fn lowered(line: OfMean, to: Option<OfMean>) -> OfMean {
-    to.map_or(line, |to| line.min(to))
-}
-
-/// Returns the highest load that leaves a node a reserve: a tenth of its capacity, or half of what is
-/// left at an even load. `None` if nothing is left then.
-fn safe_load(OfMean(full): OfMean) -> Option<OfMean> {
-    (full > 1_000).then(|| OfMean((full / 10 * 9).max(full.midpoint(1_000))))
-}
-
-/// Returns the highest load that a move may give a node. The node's true load can exceed the measured one
-/// by `reserve`, and must still fit its capacity: nine tenths of it, if the move is risky.
-fn ceiling(full: OfMean, reserve: OfMean, is_risky: bool) -> OfMean {
-    let within = |tenths| OfMean(full.0 * tenths * 1_000_u64.saturating_sub(reserve.0) / 10_000);
-    safe_load(full).filter(|_| !is_risky).map_or(within(9), |safe| safe.min(within(10)))
-}
-
-/// Whether each range has a quorum of owners that can do all their work.
-fn hides(trial: &Trial, room: Room, full: OfMean) -> bool {
-    let is_overloaded =
-        |node: &&NodeId| OfMean::of(trial.heat(**node), trial.fair(**node)).0 > full.0 / 20 * 19;
-    let mut ranges = (0..trial.vnodes().len()).map(|index| trial.range(index));
-    ranges.all(|(heat, owners)| {
-        heat == 0 || owners.iter().filter(is_overloaded).count() <= room.spare_replicas
-    })
-}
-
-fn are_all_above(trial: &Trial, line: OfMean) -> bool {
-    trial.members().all(|node| OfMean::of(trial.heat(node), trial.fair(node)) > line)
+    /// Counts the looks in a row that find a node above the line.
+    fn look(&mut self, has_source: bool) -> Reason {
+        self.looks = if has_source { (self.looks + 1).min(LOOKS) } else { 0 };
+        match self.looks {
+            0 => Reason::Even,
+            LOOKS => Reason::Acts,
+            _ => Reason::Waits,
+        }
+    }
 }
 
 fn is_quiet(trial: &Trial, policy: Policy) -> bool {
@@ -263,34 +209,20 @@ fn is_quiet(trial: &Trial, policy: Policy) -> bool {
     trial.members().map(|node| trial.heat(node)).sum::<u64>() < least * count
 }
 
-/// The relative error of an average node's measured load: two standard deviations, each the square
-/// root of the units counted.
-fn noise(fair: u64, policy: Policy) -> OfMean {
-    match policy {
-        Policy::Throughput => OfMean::of(2 * fair.saturating_mul(1_000 / MEMORY_S).isqrt(), fair),
-        Policy::Off | Policy::Storage => OfMean(0),
-    }
-}
-
 /// Returns the keys with more than half of the load of their token range, and at least half of a
 /// node's fair share.
-fn hot_keys(
-    trial: &Trial,
-    lists: &PreferenceLists,
-    loads: &[RangeLoad],
-    policy: Policy,
-    line: OfMean,
-) -> Vec<HotKey> {
-    let mut found = Vec::new();
-    for (range, load) in loads.iter().enumerate() {
+fn hot_keys(trial: &Trial, picture: &Picture) -> Vec<HotKey> {
+    let (rule, mut found) = (Rule { policy: picture.policy, line: REST }, Vec::new());
+    for (range, load) in picture.loads.iter().enumerate() {
         let Some((key, heat)) = &load.heaviest else { continue };
-        let owners = lists.of_range(range);
+        let owners = picture.lists.of_range(range);
         let fair = owners.iter().map(|owner| trial.fair(*owner)).min().unwrap_or(0);
         let bears = OfMean::of(*heat, fair);
         let is_most = 2 * heat > load.total().under_policy(Policy::Throughput);
-        if policy == Policy::Throughput && is_most && bears.0 >= 500 {
-            let (key, owners) = (key.clone(), owners.to_vec());
-            found.push(HotKey { key, owners, load: bears, overloads_any_owner: bears > line });
+        if picture.policy == Policy::Throughput && is_most && bears.0 >= 500 {
+            let overloads = |node| rule.is_source(picture.load(trial, node, *heat));
+            let (key, overloads_any_owner) = (key.clone(), trial.members().all(overloads));
+            found.push(HotKey { key, owners: owners.to_vec(), load: bears, overloads_any_owner });
         }
     }
     found

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::heavy::Heaviest;
 use crate::base::{SortedMap, VirtualTime};
 use crate::data::{read_units, write_units};
-use crate::protocol::load::{Load, PARTS, RangeLoad};
+use crate::protocol::load::{Load, PARTS, RangeLoad, Report};
 use crate::ring::Token;
 use crate::storage::ItemKey;
 
@@ -34,14 +34,20 @@ struct SliceCounts {
     writes: u32,
 }
 
-/// The counts of a token range.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Counts {
-    from: Token,
+/// The time that some counts stand for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct Period {
     /// The number of ticks counted, decayed like the counts. Unit: [`WHOLE_TICK`].
     weight: u64,
     /// The part of the current tick that had passed when counting began.
     missed: u64,
+}
+
+/// The counts of a token range.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Counts {
+    from: Token,
+    period: Period,
     parts: [SliceCounts; PARTS],
     heaviest: Heaviest,
 }
@@ -53,6 +59,9 @@ pub struct Meter {
     tick: u64,
     /// By the end of each range.
     ranges: SortedMap<Token, Counts>,
+    /// The operations that belong to no token range, and their period.
+    other: u32,
+    period: Period,
 }
 
 /// A token range (from, to], and an item in it.
@@ -65,7 +74,7 @@ pub struct Place<'a> {
 impl Meter {
     /// A meter that begins to count at `now`.
     pub fn new(now: VirtualTime) -> Self {
-        Self { tick: now.0 / TICK_US, ranges: SortedMap::default() }
+        Self { tick: now.0 / TICK_US, period: Period::new(now), ..Self::default() }
     }
 
     /// Sets the token ranges to measure. Returns those that are new here or have another start than
@@ -106,9 +115,14 @@ impl Meter {
         counts.heaviest.add(place.key, units * Load::WRITE_COST as u32);
     }
 
-    /// Counts a share of an operation, whatever its kind, like a read unit. `share`: a fraction.
-    pub(crate) fn operation(&mut self, now: VirtualTime, place: Place, share: (u32, u32)) {
-        let units = (u64::from(UNIT) * u64::from(share.0) / u64::from(share.1)) as u32;
+    /// Counts operations, whatever their kind, like read units. Without a place, they stay with this node.
+    pub(crate) fn operations(&mut self, now: VirtualTime, place: Option<Place>, count: u32) {
+        let units = UNIT.saturating_mul(count);
+        let Some(place) = place else {
+            self.advance(now);
+            self.other = self.other.saturating_add(units);
+            return;
+        };
         let Some((counts, part)) = self.counts(now, place) else { return };
         counts.parts[part].reads = counts.parts[part].reads.saturating_add(units);
         counts.heaviest.add(place.key, units);
@@ -121,22 +135,23 @@ impl Meter {
         *bytes = (*bytes + after).saturating_sub(before);
     }
 
-    /// Returns the load of every range that has any, by the end of the range.
-    pub fn report(&mut self, now: VirtualTime) -> Vec<(Token, RangeLoad)> {
+    /// Returns the load of every range that has any, and the other load.
+    pub fn report(&mut self, now: VirtualTime) -> Report {
         self.advance(now);
         let loads = self.ranges.iter().map(|(to, counts)| (*to, counts.load(now)));
-        loads.filter(|(_, load)| load.total() != Load::default()).collect()
+        let ranges = loads.filter(|(_, load)| load.total() != Load::default()).collect();
+        Report { at: now, ranges, other: self.period.rate(self.other, now) }
     }
 
     /// Whether this state is possible, so that adding to it cannot overflow. It comes from a
     /// snapshot, which may be damaged.
     pub fn is_sound(&self) -> bool {
-        self.ranges.values().all(|counts| {
-            counts.weight <= 8 * WHOLE_TICK
-                && counts.missed <= WHOLE_TICK
-                && counts.heaviest.is_sound()
-                && counts.parts.iter().all(|part| part.bytes <= Load::MOST)
-        })
+        self.period.is_sound()
+            && self.ranges.values().all(|counts| {
+                counts.period.is_sound()
+                    && counts.heaviest.is_sound()
+                    && counts.parts.iter().all(|part| part.bytes <= Load::MOST)
+            })
     }
 
     /// Returns the counts for a place, and the part of the range that it is in.
@@ -151,6 +166,8 @@ impl Meter {
         let tick = now.0 / TICK_US;
         for _ in 0..tick.saturating_sub(self.tick).min(FORGOTTEN) {
             self.ranges.iter_mut().for_each(|(_, counts)| counts.decay());
+            self.other = decayed(self.other);
+            self.period.decay();
         }
         self.tick = self.tick.max(tick);
     }
@@ -167,32 +184,46 @@ pub(super) fn decayed(count: u32) -> u32 {
     count / of * keeps + count % of * keeps / of
 }
 
-impl Counts {
-    fn new(from: Token, now: VirtualTime) -> Self {
-        let (parts, heaviest) = (Default::default(), Heaviest::default());
-        Self { from, weight: 0, missed: part_of_tick(now), parts, heaviest }
+impl Period {
+    fn new(now: VirtualTime) -> Self {
+        Self { weight: 0, missed: part_of_tick(now) }
     }
 
     fn decay(&mut self) {
         let (keeps, of) = KEEPS;
         self.weight = (self.weight + WHOLE_TICK - self.missed) * u64::from(keeps) / u64::from(of);
         self.missed = 0;
+    }
+
+    /// Returns a count as thousandths of units per second. A tick is one second.
+    fn rate(self, count: u32, now: VirtualTime) -> u64 {
+        // At least half a tick: a few requests right after the start would look like a high rate.
+        let ticks =
+            (self.weight + part_of_tick(now)).saturating_sub(self.missed).max(WHOLE_TICK / 2);
+        u64::from(count) * 1_000 / u64::from(UNIT) * WHOLE_TICK / ticks
+    }
+
+    fn is_sound(self) -> bool {
+        self.weight <= 8 * WHOLE_TICK && self.missed <= WHOLE_TICK
+    }
+}
+
+impl Counts {
+    fn new(from: Token, now: VirtualTime) -> Self {
+        let (parts, heaviest) = (Default::default(), Heaviest::default());
+        Self { from, period: Period::new(now), parts, heaviest }
+    }
+
+    fn decay(&mut self) {
+        self.period.decay();
         for part in &mut self.parts {
             (part.reads, part.writes) = (decayed(part.reads), decayed(part.writes));
         }
         self.heaviest.decay();
     }
 
-    /// The number of ticks that the counts stand for, in units of [`WHOLE_TICK`].
-    fn scale(&self, now: VirtualTime) -> u64 {
-        // At least half a tick: a few requests right after the start would look like a high rate.
-        (self.weight + part_of_tick(now)).saturating_sub(self.missed).max(WHOLE_TICK / 2)
-    }
-
     fn load(&self, now: VirtualTime) -> RangeLoad {
-        let scale = self.scale(now);
-        // A tick is one second, so a count per tick is a rate per second.
-        let rate = |count: u32| u64::from(count) * 1_000 / u64::from(UNIT) * WHOLE_TICK / scale;
+        let rate = |count: u32| self.period.rate(count, now);
         RangeLoad {
             parts: self.parts.map(|SliceCounts { bytes, reads, writes }| Load {
                 bytes,
@@ -262,7 +293,7 @@ mod tests {
                 _ => meter.read(now, Place { range: WHOLE, key: &reads }, 5_000),
             }
         }
-        meter.report(at(begin + seconds * 1_000_000)).remove(0).1
+        meter.report(at(begin + seconds * 1_000_000)).ranges.remove(0).1
     }
 
     #[test]
@@ -285,7 +316,7 @@ mod tests {
         (0..1_000).for_each(|number| meter.read(at(number * 1_000), place, 1));
         let rate = |meter: &mut Meter, second: u64| {
             let report = meter.report(at(second * 1_000_000));
-            report.first().map_or(0, |(_, load)| load.total().reads)
+            report.ranges.first().map_or(0, |(_, load)| load.total().reads)
         };
         let rates: Vec<u64> = [1, 5, 20, 60].map(|second| rate(&mut meter, second)).to_vec();
         assert!(rates.is_sorted_by(|earlier, later| earlier > later), "{rates:?}");
@@ -293,7 +324,7 @@ mod tests {
         meter.stored(at(u64::MAX), place, 0, 300);
         meter.stored(at(u64::MAX), place, 300, 100);
         assert_eq!(
-            meter.report(at(u64::MAX))[0].1.total(),
+            meter.report(at(u64::MAX)).ranges[0].1.total(),
             Load { bytes: 100, reads: 0, writes: 0 }
         );
     }
@@ -305,12 +336,12 @@ mod tests {
         meter.own(at(0), [WHOLE].into_iter());
         meter.read(at(0), Place { range: WHOLE, key: &key }, 1);
         meter.read(at(0), Place { range: other, key: &key }, 1);
-        assert_eq!(meter.report(at(1)).len(), 1);
+        assert_eq!(meter.report(at(1)).ranges.len(), 1);
         // The range that ends at 7 has another start now.
         let shorter = (Token(9), Token(7));
         assert_eq!(meter.own(at(1), [other, shorter].into_iter()), [other, shorter]);
         assert_eq!(meter.own(at(1), [other, shorter].into_iter()), []);
-        assert_eq!(meter.report(at(1)), []);
+        assert_eq!(meter.report(at(1)).ranges, []);
     }
 
     #[test]

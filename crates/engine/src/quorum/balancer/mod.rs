@@ -22,6 +22,7 @@
 //! | `reports` | the load of all nodes, as far as one node knows it |
 //! | `trial` | a copy of the ring to try changes on |
 //! | `plan` | the changes that relieve the hottest nodes |
+//! | `rule` | which nodes may give load away, and which may take it |
 //! | `decide` | when to start and when to stop |
 //!
 //! The units of load and the decisions are in [`protocol::load`](crate::protocol::load).
@@ -35,7 +36,8 @@
 //! are. The balancer reports such a key ([`HotKey`](crate::protocol::load::HotKey)) and does not try to relieve its owners.
 //!
 //! In a cluster with capacities, the load is the operations that reach a node, whether or not it manages
-//! to do them. Each node's fair share is in proportion to its capacity.
+//! to do them: the same [costs](crate::protocol::Cost) that fill its queue. Hints and batches count for
+//! the node, but for no token range. Each node's fair share is in proportion to its capacity.
 //!
 //! Must not depend on: messages, how a change of ownership is carried out, which node decides.
 //!
@@ -49,11 +51,11 @@ mod heavy;
 mod meter;
 mod plan;
 mod reports;
+mod rule;
 #[cfg(test)]
 mod tests;
 mod trial;
 
-pub(crate) use decide::Room;
 pub use decide::{BEGIN, Balancer, Decision, Picture, REST};
 pub use meter::{Meter, Place};
 pub use plan::{Aim, hottest, plan};

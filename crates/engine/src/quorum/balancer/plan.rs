@@ -34,12 +34,10 @@ const EFFORTS: [u64; 2] = [64, 4_096];
 pub struct Aim<'a> {
     /// The load that no node should exceed.
     pub goal: OfMean,
-    /// The load beyond which no change may take a node, because of its capacity.
-    pub ceiling: Option<OfMean>,
-    /// Nodes that no plan can relieve, because of a hot key.
+    /// Nodes that are not to be relieved: they need no relief, or have a hot key.
     pub unrelievable: &'a [NodeId],
-    /// Nodes that cannot take more load.
-    pub closed: &'a [NodeId],
+    /// Whether a node may take so much more that it has this load.
+    pub has_room: &'a dyn Fn(NodeId, u64) -> bool,
     /// Whether a token was moved too recently to be moved again.
     pub was_moved_recently: &'a dyn Fn(Token) -> bool,
 }
@@ -47,8 +45,7 @@ pub struct Aim<'a> {
 impl Aim<'_> {
     /// Whether a node may get this load instead of its present one.
     fn allows(&self, trial: &Trial, (node, heat): (NodeId, u64)) -> bool {
-        let has_room = self.ceiling.is_none_or(|most| heat <= most.times(trial.fair(node)));
-        heat <= trial.heat(node) || has_room && !self.closed.contains(&node)
+        heat <= trial.heat(node) || (self.has_room)(node, heat)
     }
 }
 
@@ -207,7 +204,8 @@ impl Search<'_> {
     /// Returns the nodes with the least load that can take more.
     fn receivers(&self) -> Vec<NodeId> {
         let trial = &self.trial;
-        let takes = |node: &NodeId| *node != self.from && !self.aim.closed.contains(node);
+        let takes =
+            |node: &NodeId| *node != self.from && (self.aim.has_room)(*node, trial.heat(*node));
         let bears = |node| (OfMean::of(trial.heat(node), trial.fair(node)), node);
         let mut nodes: Vec<(OfMean, NodeId)> = trial.members().filter(takes).map(bears).collect();
         heap_sort(&mut nodes, Ord::cmp);

@@ -2,10 +2,11 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::Picture;
 use super::trial::Trial;
 use crate::base::{Duration, NodeId, SortedMap, VirtualTime};
 use crate::protocol::load::{Load, OfMean, Policy, RangeLoad, Report};
-use crate::ring::{PreferenceLists, Ring, Weight};
+use crate::ring::Ring;
 
 /// The newest report of every node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,24 +57,26 @@ impl Reports {
         }
         loads
     }
+
+    /// Returns the load that belongs to no token range, by node number.
+    pub fn other_loads(&self, ring: &Ring) -> Vec<u64> {
+        let of = |number| self.nodes.get(&NodeId(number)).map_or(0, |report| report.other);
+        (0..ring.node_count() as u16).map(of).collect()
+    }
 }
 
-/// Returns the load of every member for given loads of the token ranges, and its ratio to the
-/// member's fair share.
-pub fn by_node(
-    lists: &PreferenceLists,
-    loads: &[RangeLoad],
-    weights: &[Weight],
-    policy: Policy,
-) -> Vec<(NodeId, Load, OfMean)> {
-    let trial = Trial::new(lists, loads, weights, policy);
-    let owned = |node: NodeId| {
+/// Returns the load of every member, and its ratio to the member's fair share.
+pub fn by_node(picture: &Picture) -> Vec<(NodeId, Load, OfMean)> {
+    let &Picture { lists, loads, other_loads, weights, policy, .. } = picture;
+    let trial = Trial::with_other_loads(lists, loads, other_loads, weights, policy);
+    let load = |node: NodeId| {
         let ranges = loads.iter().enumerate();
         let owned = ranges.filter(move |(range, _)| lists.of_range(*range).contains(&node));
-        owned.map(|(_, load)| load.total()).sum()
+        let reads = other_loads.get(node.index()).copied().unwrap_or(0);
+        owned.map(|(_, load)| load.total()).sum::<Load>() + Load { reads, ..Load::default() }
     };
     let against = |node| OfMean::of(trial.heat(node), trial.fair(node));
-    trial.members().map(|node| (node, owned(node), against(node))).collect()
+    trial.members().map(|node| (node, load(node), against(node))).collect()
 }
 
 impl RangeLoad {
@@ -104,7 +107,7 @@ mod tests {
 
     fn report(at: u64, token: Token, load: Load) -> Report {
         let range = RangeLoad { parts: [load; PARTS], heaviest: None };
-        Report { at: VirtualTime(at), ranges: vec![(token, range)] }
+        Report { at: VirtualTime(at), ranges: vec![(token, range)], other: 0 }
     }
 
     #[test]

@@ -49,7 +49,7 @@ fn changed(lists: &PreferenceLists, change: Change) -> PreferenceLists {
 }
 
 fn aim(goal: OfMean) -> Aim<'static> {
-    Aim { goal, ceiling: None, unrelievable: &[], closed: &[], was_moved_recently: &|_| false }
+    Aim { goal, unrelievable: &[], has_room: &|_, _| true, was_moved_recently: &|_| false }
 }
 
 fn worst(trial: &Trial) -> OfMean {
@@ -117,7 +117,8 @@ fn check_plan(seed: u64) {
     let before = Trial::new(&lists, &loads, &weights, policy);
     let closed = [NodeId(stream.below(nodes) as u16)];
     let fresh = lists.ring().vnodes()[0].token;
-    let aim = Aim { closed: &closed, was_moved_recently: &|token| token == fresh, ..aim(REST) };
+    let has_room = &|node, _| node != closed[0];
+    let aim = Aim { has_room, was_moved_recently: &|token| token == fresh, ..aim(REST) };
     let mut after = before.clone();
     let steps = plan(&mut after, &aim);
     assert!(worst(&after) <= worst(&before), "seed {seed}: a plan makes nothing worse");
@@ -215,7 +216,8 @@ fn decisions(
             lists,
             loads,
             weights: &ALL_EQUAL,
-            closed: &[],
+            capacities: &[],
+            other_loads: &[],
         })
     };
     (0..looks).map(decide).collect()
@@ -338,7 +340,7 @@ fn random_variation_alone_moves_nothing() {
             let now = VirtualTime((second + 1) * 1_000_000);
             let mut reports = Reports::default();
             for (node, meter) in (0..10).map(NodeId).zip(&mut meters) {
-                reports.merge(node, Report { at: now, ranges: meter.report(now) });
+                reports.merge(node, meter.report(now));
             }
             if second % 5 == 4 {
                 let loads = reports.by_range(ring);

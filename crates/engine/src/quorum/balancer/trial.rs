@@ -69,6 +69,17 @@ impl Trial {
         weights: &[Weight],
         policy: Policy,
     ) -> Self {
+        Self::with_other_loads(lists, loads, &[], weights, policy)
+    }
+
+    /// The same for nodes that also have loads which no move changes, by node number.
+    pub(super) fn with_other_loads(
+        lists: &PreferenceLists,
+        loads: &[RangeLoad],
+        other_loads: &[u64],
+        weights: &[Weight],
+        policy: Policy,
+    ) -> Self {
         let ring = lists.ring();
         let mut trial = Self {
             vnodes: ring.vnodes().to_vec(),
@@ -88,6 +99,9 @@ impl Trial {
             let all = sum(&parts);
             owners.iter().for_each(|owner| trial.heats[owner.index()] += all.heat);
             trial.ranges.push(Range { all, parts: Some(parts), owners, passes });
+        }
+        for node in ring.members() {
+            trial.heats[node.index()] += other_loads.get(node.index()).unwrap_or(&0);
         }
         let all = u128::from(trial.bears());
         let weight = |node: &NodeId| u128::from(weights[node.index()].0);

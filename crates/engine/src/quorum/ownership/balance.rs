@@ -27,9 +27,9 @@ use crate::base::{Duration, NodeId, RequestId, VirtualTime};
 use crate::protocol::load::{
     Balancing, Change, Finding, HotKey, Load, OfMean, Policy, Reason, Report, Step,
 };
-use crate::protocol::{Body, Cause, Effects, Limit, Message, NodeSettings, Note};
+use crate::protocol::{Body, Cause, Cost, Effects, Limit, Message, NodeSettings, Note, WorkOrigin};
 use crate::quorum::Node;
-use crate::quorum::balancer::{Balancer, Meter, Picture, Place, Reports, Room, by_node};
+use crate::quorum::balancer::{Balancer, Meter, Picture, Place, Reports, by_node};
 use crate::ring::{self, Epoch, OperatorRequest, PreferenceLists, TopologyChange, Weight};
 use crate::storage::{Held, ItemKey, Version};
 
@@ -141,23 +141,35 @@ impl NodeSettings {
         gossip.map_or(longest, |interval| Duration(ROUNDS * interval.0).min(longest))
     }
 
+    /// Passes the load of the cluster, by these reports, to a function.
+    fn with_picture<T>(
+        &self,
+        now: VirtualTime,
+        lists: &PreferenceLists,
+        reports: &Reports,
+        look: impl FnOnce(&Picture) -> T,
+    ) -> T {
+        let (policy, loads) = (self.modes.balancer, &reports.by_range(lists.ring()));
+        let (weights, capacities) = &self.shares(lists);
+        let other_loads =
+            &if capacities.is_empty() { Vec::new() } else { reports.other_loads(lists.ring()) };
+        look(&Picture { now, policy, lists, loads, weights, capacities, other_loads })
+    }
+
     /// Returns the proportions in which the nodes should share the load and, if these follow from their
-    /// capacities, the room that the members have. A node without a limit has the highest one.
-    fn shares(&self, lists: &PreferenceLists) -> (Vec<Weight>, Option<Room>) {
+    /// capacities, those in thousandths of operations. A node without a limit has the highest one.
+    fn shares(&self, lists: &PreferenceLists) -> (Vec<Weight>, Vec<u64>) {
         let weights = &lists.topology().basis.weights;
         if !self.has_capacities() || self.modes.balancer != Policy::Throughput {
-            return (weights.clone(), None);
+            return (weights.clone(), Vec::new());
         }
         let of = |node: usize| {
             u64::from(self.capacities.get(node).and_then(|it| it.get()).unwrap_or(Limit::MOST.0))
         };
-        let members = || lists.members().iter().map(|node| of(node.index()));
-        let most = members().max().unwrap_or(1);
+        let most = lists.members().iter().map(|node| of(node.index())).max().unwrap_or(1);
         let weight =
             |node| Weight((of(node).min(most) * u64::from(u16::MAX)).div_ceil(most) as u16);
-        let spare_replicas = lists.n().saturating_sub(self.r.max(self.w).into());
-        let room = Room { capacity: 1_000 * members().sum::<u64>(), spare_replicas };
-        ((0..weights.len()).map(weight).collect(), Some(room))
+        (0..weights.len()).map(|node| (weight(node), 1_000 * of(node))).unzip()
     }
 }
 
@@ -246,24 +258,26 @@ impl Node {
         }
     }
 
-    /// Measures operations that are asked of this node, in equal shares for these items.
-    pub(in crate::quorum) fn meter_operations<'a>(
+    /// Measures work when it is asked of this node, whether or not the node manages to do it.
+    pub(in crate::quorum) fn meter_work(
         &mut self,
-        message: &Message,
-        keys: impl IntoIterator<Item = &'a ItemKey, IntoIter: ExactSizeIterator>,
-        operations: u32,
+        now: VirtualTime,
+        cost: &Cost,
+        message: Option<&Message>,
     ) {
         let balance = self.state.optional_work.balance.as_mut();
         let Some(balance) = balance.filter(|_| self.settings.has_capacities()) else { return };
-        if !balance.repeats.is_new(message) {
+        // The work that a move itself causes must not be a reason for the next one.
+        if cost.origin == WorkOrigin::Transfer
+            || message.is_some_and(|it| !balance.repeats.is_new(it))
+        {
             return;
         }
-        let (keys, ring) = (keys.into_iter(), self.lists.ring());
-        let share = (operations, keys.len() as u32);
-        for key in keys {
-            let range = ring.range(ring.successor(key.position));
-            balance.meter.operation(self.time.now, Place { range, key }, share);
-        }
+        // A hint is for a token range of another node.
+        let key = cost.key.as_ref().filter(|_| cost.origin != WorkOrigin::Hint);
+        let ring = self.lists.ring();
+        let place = key.map(|key| Place { range: ring.range(ring.successor(key.position)), key });
+        balance.meter.operations(now, place, cost.operations);
     }
 
     /// Returns the size of a version that is about to be applied, and the size of what is held of
@@ -304,7 +318,7 @@ impl Node {
         let conductor = self.conductor();
         let Some(balance) = &mut self.state.optional_work.balance else { return };
         balance.next = now + interval;
-        let report = Report { at: now, ranges: balance.meter.report(now) };
+        let report = balance.meter.report(now);
         match conductor {
             Some(conductor) if conductor == own => {
                 balance.reports.merge(own, report);
@@ -324,7 +338,7 @@ impl Node {
     /// reported.
     fn balance(&mut self, effects: &mut Effects) {
         let (now, lists) = (self.time.now, Arc::clone(&self.lists));
-        let (topology, policy) = (lists.topology(), self.settings.modes.balancer);
+        let topology = lists.topology();
         let interval = self.settings.balance_interval();
         let is_away = lists.members().iter().any(|it| *it != self.id && self.suspects(*it));
         let is_busy = !topology.is_settled()
@@ -344,11 +358,8 @@ impl Node {
         if !lists.members().iter().all(|it| balance.reports.is_newer(*it, measured_since)) {
             return;
         }
-        let loads = balance.reports.by_range(lists.ring());
-        let (weights, room) = self.settings.shares(&lists);
-        let (weights, closed) = (&weights, &[]);
-        let picture = Picture { now, policy, lists: &lists, loads: &loads, weights, closed };
-        let decision = balance.balancer.decide_within(&picture, room);
+        let Balance { reports, balancer, .. } = balance;
+        let decision = self.settings.with_picture(now, &lists, reports, |it| balancer.decide(it));
         let known = std::mem::replace(&mut balance.hot, decision.hot_keys.clone());
         let is_known = |hot: &HotKey| known.iter().any(|it| it.key.position == hot.key.position);
         // Each hot key is noted once.
@@ -390,8 +401,6 @@ impl Node {
     /// load that the member should have.
     pub fn loads(&self) -> Vec<(NodeId, Load, OfMean)> {
         let Some(balance) = &self.state.optional_work.balance else { return Vec::new() };
-        let loads = balance.reports.by_range(self.lists.ring());
-        let (weights, _) = self.settings.shares(&self.lists);
-        by_node(&self.lists, &loads, &weights, self.settings.modes.balancer)
+        self.settings.with_picture(self.time.now, &self.lists, &balance.reports, by_node)
     }
 }

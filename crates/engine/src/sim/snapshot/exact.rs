@@ -33,7 +33,7 @@ use crate::transaction;
 
 /// Must be raised whenever the bytes of part 2 change their meaning, or the engine its behaviour
 /// (the test `determinism` checks that): an engine with another tag reads only the data.
-pub const EXACT_TAG: u32 = 24;
+pub const EXACT_TAG: u32 = 25;
 
 /// Limit on the memory for references to versions, which are cheap in the file: this many bytes, or
 /// this many times the size of the body if that is more.

@@ -97,6 +97,7 @@ impl World {
         if !self.queues[node.index()].is_limited() {
             return self.handle_at_once(node, from, message, Charge::Background(vec![cost]));
         }
+        self.machines[node.index()].node.count_work(now, &cost, Some(&message));
         let operations = cost.operations;
         let work = Work { from, message, sent_at, arrived_at: now, operations, deadline };
         self.enqueue(node, work, cost);
@@ -136,6 +137,7 @@ impl World {
     pub(super) fn charge(&mut self, node: NodeId, cost: Cost) {
         if cost.operations > 0 && self.is_up(node) {
             self.queues[node.index()].charge(cost.operations, self.now);
+            self.machines[node.index()].node.count_work(self.now, &cost, None);
             if self.trace.is_full() {
                 self.trace.background.push(BackgroundWork { node, cost });
             }
