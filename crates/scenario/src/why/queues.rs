@@ -77,7 +77,7 @@ fn diagnosis(Overload { nodes, cause }: Overload) -> Option<Phrase> {
             phrase!("Hints for other nodes overload {nodes}. New requests alone would fit.", nodes)
         }
         OverloadCause::IndexUpdates { .. } => {
-            phrase!("Writes and their index updates take all the time of {nodes}.", nodes)
+            phrase!("Requests and index updates take all the time of {nodes}.", nodes)
         }
         OverloadCause::RingChanged => phrase!(
             "The ring has changed, so nodes discard their queues, and open requests begin again."
