@@ -16,7 +16,7 @@
 use super::{Demand, Metrics, Slot};
 use crate::base::{Duration, NodeId, VirtualTime};
 use crate::protocol::{Capability, WorkOrigin};
-use crate::sim::{QueueStatus, World};
+use crate::sim::{Command, QueueStatus, World};
 use crate::storage::ItemKey;
 
 /// The shortest and the longest time over which the demand is measured.
@@ -337,8 +337,17 @@ impl<'a> Cluster<'a> {
             .filter(|_| is_beyond)
     }
 
+    /// The retries of requests that wait now are not measured yet. So without a budget, the queue must also
+    /// shrink if clients make all of them.
     fn backlog(&self, member: &Member) -> Option<OverloadCause> {
-        self.working_off(member, member.rates.for_queue, member.rates.error)
+        let workloads = self.world.workloads();
+        let retries = workloads.iter().filter_map(|it| match self.world.workload_command(it) {
+            Command::StartRetrying(_, retries) if retries.budget.is_none() => Some(retries.times),
+            _ => None,
+        });
+        let attempts = 1.0 + f64::from(retries.max().unwrap_or(0));
+        let joining = member.rates.for_queue.max(attempts * member.rates.first_attempts);
+        self.working_off(member, joining, member.rates.error)
     }
 
     /// Returns the time in which a node works off its queue while so many operations a second join it. The
