@@ -335,7 +335,7 @@ impl Queue {
         for work in &self.waiting {
             let is_late = late == Late::Drop && work.deadline.is_some_and(|it| end >= it);
             if !is_late && !work.has_expired(end + self.mean_time(work)) {
-                end = end + self.mean_time(work);
+                end += self.mean_time(work);
             }
         }
         end.since(now)

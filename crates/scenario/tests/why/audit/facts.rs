@@ -600,7 +600,7 @@ impl Case<'_> {
         let mut own = self.chain.iter().copied().filter(is_write).filter(|it| it.event.seq < until);
         let is_leg = step.sentences.iter().any(|it| it.english().contains("{took}"));
         if is_leg {
-            return !self.chain.iter().any(|it| is_stopped(it)) || !self.request.has_failed();
+            return !self.chain.iter().any(is_stopped) || !self.request.has_failed();
         }
         let is_about_write = step.instant.event < self.request.began || self.request.has_failed();
         !(is_about_write
