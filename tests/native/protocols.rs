@@ -119,7 +119,7 @@ fn the_ring_and_the_timeline_show_its_messages() {
     let kinds: Vec<_> = story.arrows.iter().map(|arrow| arrow.kind).collect();
     assert_eq!(kinds, [MessageKind::Request, MessageKind::Write, MessageKind::Reply]);
     assert_eq!(story.stored.len(), 2);
-    assert!(story.status(None).title.starts_with("Write succeeded"));
+    assert!(story.status().title.starts_with("Write succeeded"));
 }
 
 /// Counts its starts on the disk, and tells its peer the count at each timer. If that is refused, it

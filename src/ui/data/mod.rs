@@ -109,7 +109,7 @@ fn result(props: &PanelProps) -> Html {
 
 fn request(props: &PanelProps, story: &Story) -> Html {
     let _names = props.view.scene.names.apply();
-    let mut status = story.status(props.view.scene.item.as_deref());
+    let mut status = props.view.scene.status_of(story);
     status.title.push('.');
     let json = match &story.answer {
         Some((Answer::Read { item: Some(item), .. }, _)) => Some(item.to_json()),

@@ -12,7 +12,7 @@ pub(crate) use log::keep_last;
 pub use log::{Change, ChangeKind, ItemLog};
 pub use values::{Value, Values};
 
-use crate::story::{Story, Tone};
+use crate::story::{Status, Story, Tone, VerdictValues};
 use crate::text;
 use ringscope_engine::base::{Date, Duration, EventSeq, NodeId, heap_sort};
 use ringscope_engine::causality::Stamp;
@@ -21,7 +21,7 @@ use ringscope_engine::expiry::{expires_at, is_expired};
 use ringscope_engine::partition::{ReplicaRole, ReplicaStatus};
 use ringscope_engine::protocol::{Answer, Body, Note};
 use ringscope_engine::ring::Positions;
-use ringscope_engine::sim::{EventKind, Origin, Replica, World};
+use ringscope_engine::sim::{EventKind, KnownWrite, Origin, Replica, Verdict, World};
 use ringscope_engine::storage::{Held, ItemKey, Version};
 use ringscope_engine::travel::Events;
 use std::collections::VecDeque;
@@ -118,6 +118,22 @@ impl ItemState {
     /// The values of versions that a node holds, side by side.
     pub fn value_of(&self, held: &Held) -> Value {
         Value::joined(held.versions().iter().map(|it| self.values.of_item(it.item.as_deref())))
+    }
+
+    /// Returns the status of a request. If it is about this item, it names the values.
+    pub fn status_of(&self, story: &Story) -> Status {
+        let is_own = self.log.key == story.client_request.key && story.page().is_none();
+        let Some(missed) = story.verdict.write().filter(|_| is_own) else { return story.status() };
+        let name = |write: &KnownWrite| self.values.of_item(write.version.item.as_deref()).long;
+        story.status_with(VerdictValues {
+            found: story.answer.as_ref().and_then(|(it, _)| self.read_in(it)).map(|it| it.long),
+            missed: Some(name(missed)),
+            is_newest: !self.is_old(missed.version.stamp),
+            winner: match &story.verdict {
+                Verdict::Outranked { winner, .. } => Some(name(winner)),
+                _ => None,
+            },
+        })
     }
 
     /// The value that a request writes, if that is known yet.

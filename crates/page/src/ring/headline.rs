@@ -110,7 +110,7 @@ pub(super) fn names(nodes: impl Iterator<Item = NodeId>) -> String {
 }
 
 fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Status {
-    let mut status = story.status(scene.item.as_deref());
+    let mut status = scene.status_of(story);
     if let Some((Answer::ConditionFailed { .. }, _)) = story.answer
         && story.client_request.client.0 > 0
     {

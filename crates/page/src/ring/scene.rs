@@ -18,7 +18,7 @@ use crate::load::activity::per_second;
 use crate::load::balancer::{destination, latest_step};
 use crate::session::selection::Selection;
 use crate::session::{Board, Guide, PageSession, Shows, Tool};
-use crate::story::Story;
+use crate::story::{Status, Story};
 use crate::text;
 use ringscope_engine::base::{ClientId, NodeId, WorkloadId};
 use ringscope_engine::index;
@@ -187,6 +187,11 @@ pub struct Scene {
 }
 
 impl Scene {
+    /// Returns the status of a request, with the values of the item in the picture.
+    pub fn status_of(&self, story: &Story) -> Status {
+        self.item.as_ref().map_or_else(|| story.status(), |item| item.status_of(story))
+    }
+
     pub fn has_secret(&self) -> bool {
         self.board.as_ref().is_some_and(|board| board.has_secret())
     }

@@ -12,6 +12,7 @@ pub use ringscope_scenario::account::{
 };
 pub(crate) use status::sentence;
 pub use status::{Status, Tone, tone_class};
+pub(crate) use verdict::VerdictValues;
 
 use crate::text;
 use crate::text::protocol::message_name;

@@ -1,7 +1,6 @@
 //! The status of a request in two short lines: the result, and its figures.
 
-use super::{QuorumState, Story, transactions, voter_name};
-use crate::item::ItemState;
+use super::{QuorumState, Story, VerdictValues, transactions, voter_name};
 use crate::text;
 use crate::text::counts;
 use crate::text::protocol::{reason, rule_words};
@@ -52,10 +51,14 @@ impl Status {
 }
 
 impl Story {
-    /// Returns the status. `item` has the names of the values, if it is the item of this request.
-    pub fn status(&self, item: Option<&ItemState>) -> Status {
+    /// Returns the status, without the values of its item.
+    pub fn status(&self) -> Status {
+        self.status_with(VerdictValues::default())
+    }
+
+    pub(crate) fn status_with(&self, values: VerdictValues) -> Status {
         let usual = self.result_status();
-        let status = self.anomaly_status(item, &usual).unwrap_or(usual);
+        let status = self.anomaly_status(values, &usual).unwrap_or(usual);
         match self.rule_words().filter(|_| self.answer.is_some()) {
             Some(detail) => Status { detail, ..status },
             None => status,

@@ -77,14 +77,14 @@ fn a_queued_round_says_what_it_waits_for() {
 #[test]
 fn a_delete_is_not_called_a_write() {
     let story = story_of("cluster\nput T k '{}'\ndelete T k\nrun");
-    assert!(story.status(None).title.starts_with("Delete succeeded in "));
+    assert!(story.status().title.starts_with("Delete succeeded in "));
     assert!(story.words().starts_with("Delete succeeded ("));
 }
 
 #[test]
 fn the_status_names_the_quorum_that_was_used() {
     let story = story_of("cluster w=2\nput T k '{}' w=1\nrun");
-    assert!(story.status(None).detail.starts_with("W\u{a0}=\u{a0}1. "));
+    assert!(story.status().detail.starts_with("W\u{a0}=\u{a0}1. "));
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn status_count_and_marks_agree_on_the_votes_of_a_failed_write() {
             story_of(&format!("cluster nodes=3 seed={seed}\ncrash C\nput T k '{{}}' w=3\nrun"));
         let marks = story.ballots.iter().filter(|it| it.vote == Some(Vote::Counted)).count();
         assert_eq!((story.counted(), marks), (2, 2), "seed {seed}");
-        assert!(story.status(None).detail.starts_with(&format!("{marks} of 3 votes")));
+        assert!(story.status().detail.starts_with(&format!("{marks} of 3 votes")));
     }
 }
 
@@ -104,5 +104,5 @@ fn a_read_after_a_restore_is_compared_with_the_snapshot() {
         "cluster nodes=3 r=1 w=1\nput T k '{}' w=3\nsplit C\nput T k '{\"v\":2}' via=A\n\
          snapshot s\nrestore s\nget T k via=C",
     );
-    assert_eq!(story.status(None).title, "Read returned an older version");
+    assert_eq!(story.status().title, "Read returned an older version");
 }

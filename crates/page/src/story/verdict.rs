@@ -1,10 +1,21 @@
 //! The status of a request whose response lacks a write, or belongs to a lost one.
 
 use super::{Status, Story, Tone};
-use crate::item::ItemState;
 use crate::text;
 use ringscope_engine::protocol::Answer;
-use ringscope_engine::sim::{KnownWrite, Verdict};
+use ringscope_engine::sim::Verdict;
+
+/// The versions that a verdict is about, in the reader's words. Empty if the item is not in the picture.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct VerdictValues {
+    pub found: Option<String>,
+    /// The write that is missed or lost.
+    pub missed: Option<String>,
+    /// Whether no later write of the item is known.
+    pub is_newest: bool,
+    /// The earlier write that a lost one has lost against.
+    pub winner: Option<String>,
+}
 
 impl Story {
     /// Whether it is a read that has missed an earlier write.
@@ -47,26 +58,14 @@ impl Story {
         })
     }
 
-    /// Returns the status of an anomaly. `item` has the names of the values, and `usual` is the status
-    /// without the anomaly.
-    pub(super) fn anomaly_status(
-        &self,
-        item: Option<&ItemState>,
-        usual: &Status,
-    ) -> Option<Status> {
+    /// Returns the status of an anomaly. `usual` is the status without it.
+    pub(super) fn anomaly_status(&self, values: VerdictValues, usual: &Status) -> Option<Status> {
         let (words, (answer, _)) = (self.verdict_words()?, self.answer.as_ref()?);
-        let item = item.filter(|it| it.log.key == self.client_request.key && self.page().is_none());
         let warn = |title: String, detail| Some(Status::new(Tone::Warn, title, detail));
-        let value_of =
-            |write: &KnownWrite| Some(item?.values.of_item(write.version.item.as_deref()).long);
-        let (found, missed) = (
-            item.and_then(|it| it.read_in(answer)).map(|it| it.long),
-            value_of(self.verdict.write()?),
-        );
-        let is_newest = |write: &KnownWrite| item.is_some_and(|it| !it.is_old(write.version.stamp));
+        let VerdictValues { found, missed, is_newest, winner } = values;
         match (&self.verdict, found, missed) {
-            (Verdict::Outranked { winner, .. }, _, Some(lost))
-                if let Some(earlier) = value_of(winner).filter(|it| *it != lost) =>
+            (Verdict::Outranked { .. }, _, Some(lost))
+                if let Some(earlier) = winner.filter(|it| *it != lost) =>
             {
                 let detail = text!(
                     "The later write ({lost}) has a lower timestamp than the earlier one ({earlier}).",
@@ -89,8 +88,8 @@ impl Story {
             _ if self.is_write() => {
                 warn(usual.title.clone(), text!("It found an old version. {words}", words))
             }
-            (Verdict::Stale(write), Some(value), Some(newest)) if value != newest => {
-                let detail = match is_newest(write) && !matches!(answer, Answer::Siblings { .. }) {
+            (Verdict::Stale(_), Some(value), Some(newest)) if value != newest => {
+                let detail = match is_newest && !matches!(answer, Answer::Siblings { .. }) {
                     true => text!("The newest version is {newest}.", newest),
                     false => {
                         text!("A newer version ({newest}) had already been acknowledged.", newest)

@@ -178,7 +178,7 @@ fn transaction_draws_all_its_items() {
 fn transaction_is_not_left_open_when_the_events_of_its_end_are_dropped() {
     let mut session = transfer_until("locked: 100 → 70");
     run(&mut session, "run");
-    assert!(session.story().unwrap().status(None).title.starts_with("Transaction committed in"));
+    assert!(session.story().unwrap().status().title.starts_with("Transaction committed in"));
     run(&mut session, "workload 3s rate=4000\nrun");
     assert!(session.events().first().unwrap().0 > 1_000);
     assert!(drawn(Kind::Transaction, &session).is_empty());
