@@ -97,3 +97,12 @@ fn a_scan_can_be_stale_but_is_no_get() {
     let metrics = metrics_of(&script);
     assert_eq!((metrics.stale, metrics.stale_gets), (1, 0));
 }
+
+#[test]
+fn a_write_that_is_under_way_in_a_snapshot_is_not_lost() {
+    let metrics = metrics_of(
+        "cluster nodes=3 network=ideal\nslow A 100ms\nput T k '{}' via=A wait=false\nrun 2ms\n\
+         put T k '{\"v\":2}' via=B\nsnapshot s\nrestore s\nrun 5s",
+    );
+    assert_eq!(metrics.lost_writes, 0);
+}

@@ -11,7 +11,7 @@ use super::replay::{Goal, MOST_STEPS, OtherWrite, Replay};
 use crate::account::Instant;
 use ringscope_engine::base::{Duration, RequestId, Result};
 use ringscope_engine::global::RegionFault;
-use ringscope_engine::protocol::{Action, ClientRequest, Freshness, Modes, PageRequest};
+use ringscope_engine::protocol::{Action, ClientRequest, Freshness, Modes};
 use ringscope_engine::sim::{Command, GivenCommand, LinkFault, Skew};
 use ringscope_engine::travel::{Branch, History, Rerun};
 
@@ -174,22 +174,21 @@ impl Rows<'_> {
 
     fn with_consistency(&self) -> Option<WhatIf> {
         let (command, sent) = (self.goal.command, self.course.sent);
-        let action = match &sent.action {
-            Action::Get if sent.overrides.r.is_none() => Action::GetConsistent,
-            Action::Page(page)
-                if page.freshness == Freshness::Eventual && page.search().is_none() =>
-            {
-                Action::Page(Arc::new(PageRequest {
-                    freshness: Freshness::Consistent,
-                    ..(**page).clone()
-                }))
-            }
-            _ => return None,
+        let is_possible = match &sent.action {
+            Action::Get => sent.overrides.r.is_none(),
+            Action::Page(page) => page.freshness == Freshness::Eventual && page.search().is_none(),
+            _ => false,
+        };
+        is_possible.then_some(())?;
+        // The page of the command is changed: that of the event has the table's name in its region.
+        let make_consistent = |request: &mut ClientRequest| match &mut request.action {
+            Action::Page(page) => Arc::make_mut(page).freshness = Freshness::Consistent,
+            action => *action = Action::GetConsistent,
         };
         self.row(phrase!("The read were strongly consistent"), command, &|at, it| match at
             == command
         {
-            true => vec![with_request(it, |it| it.action = action.clone())],
+            true => vec![with_request(it, make_consistent)],
             false => vec![it],
         })
     }

@@ -33,6 +33,18 @@ fn a_consistent_read_gets_only_the_promises_of_the_model() {
 }
 
 #[test]
+fn a_query_in_another_region_can_be_replayed_as_a_consistent_one() {
+    let script = r#"cluster nodes=3 network=ideal
+        table T id
+        replicate T us-east-1 eu-west-1
+        split B
+        eu-west-1: put T k '{"v":1}' via=C
+        heal
+        eu-west-1: query T 'id = "k"'"#;
+    check(script, &["consistent=false", "split B"], &[r#"strongly consistent: it reads {"v":1}"#]);
+}
+
+#[test]
 fn a_delete_without_a_context_makes_no_read_stale() {
     let script = r#"cluster nodes=3 r=1 w=2 network=ideal
         table T id resolve=siblings

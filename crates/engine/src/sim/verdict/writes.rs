@@ -141,7 +141,13 @@ impl World {
     pub(in crate::sim) fn expect_open_requests(&mut self) {
         let waiting = self.clients.iter().flat_map(|client| client.waiting());
         let waiting = Vec::from_iter(waiting.map(|(id, request)| (id, request.clone())));
-        waiting.iter().for_each(|(id, request)| self.expect(*id, request));
+        for (id, request) in waiting {
+            self.expect(id, &request);
+            // The versions of the snapshot may be from writes that overlap with it.
+            if let Some(open) = self.writes.open.get_mut(id) {
+                open.expected = Record::default();
+            }
+        }
     }
 
     /// Notes what a request that begins now has to find.
