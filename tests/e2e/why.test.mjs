@@ -62,6 +62,8 @@ test("on a phone, the keyboard opens and closes an explanation in German", async
   await asks(page, "Warum gate 16?");
   await page.locator("#why-question:focus").waitFor();
   await page.keyboard.press("Tab");
+  await page.locator("#to-what-if:focus").waitFor();
+  await page.keyboard.press("Tab");
   await page.locator("#view-item .why-mark.is-pointed", { hasText: "1" }).waitFor();
   await inView(page, "#why-steps li");
   await page.keyboard.press("Escape");

@@ -112,7 +112,7 @@ pub fn WhyPanel(PanelProps { driver, .. }: &PanelProps) -> Html {
             }
             <h3 id="why-question" tabindex="-1" aria-live="polite">{ &view.question }</h3>
             if !view.rows.is_empty() {
-                <button type="button" class="link" id="to-what-if" onclick={|_| reveal("#what-if")}>{ text!("Go to What if") }</button>
+                <button type="button" class="link" id="to-what-if" onclick={|_| show_rows()}>{ text!("Go to What if") }</button>
             }
             if let Some(problem) = &view.problem { <p class="problem" role="alert">{ problem }</p> }
             if let Some(subject) = &view.subject { <p class="hint">{ subject }</p> }
@@ -126,6 +126,10 @@ pub fn WhyPanel(PanelProps { driver, .. }: &PanelProps) -> Html {
             }
         </div>
     }
+}
+
+fn show_rows() {
+    platform::find("#what-if").inspect(platform::scroll_into_view);
 }
 
 fn step(at: usize, step: &StepView, driver: &Handle) -> Html {

@@ -174,7 +174,7 @@ impl Story {
         }
         let names = counts::list(&counted);
         let mut sentences = Vec::from_iter(self.quorum_words().map(|quorum| quorum + "."));
-        sentences.push(match self.is_write() {
+        sentences.push(match self.is_write() && !self.is_condition_false {
             true => text!("Acknowledged by {names}.", names),
             false if self.is_search() && counted.len() > 1 => {
                 text!("Merged from the nearest items of {names}.", names)

@@ -269,8 +269,11 @@ impl Inquiry<'_, '_> {
             false => phrase!("{client} had written that version ({value}).", client, value),
         };
         self.follow(write.request);
-        self.step(write.instant(), Address::Client(client), sentence)
-            .because([Cause::Request(write.request)]);
+        let step = self.step(write.instant(), Address::Client(client), sentence);
+        step.because([Cause::Request(write.request)]);
+        if write.has_failed() {
+            step.and(phrase!("That write had failed, but a failed write is not rolled back."));
+        }
     }
 
     /// Explains a read that has found no item. `last` is the item's last write.

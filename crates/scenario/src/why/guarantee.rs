@@ -73,7 +73,7 @@ impl Inquiry<'_, '_> {
             Gap::LostDisks => (
                 "04-overlap",
                 phrase!(
-                    "A write survives only if fewer than W disks are lost before they are rebuilt."
+                    "A write is sure to survive only if fewer than W disks are lost before they are rebuilt."
                 ),
             ),
             Gap::RingChange => (

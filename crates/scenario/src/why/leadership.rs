@@ -171,7 +171,7 @@ impl Inquiry<'_, '_> {
         self.step(instant, place, sentence).because(causes);
         self.rule(
             "leader-failover",
-            phrase!("An item can be written only while its leader has the lease, and reaches a majority."),
+            phrase!("A write or a strongly consistent read needs a leader, and a leader needs a majority."),
         );
     }
 

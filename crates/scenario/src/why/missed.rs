@@ -117,7 +117,7 @@ impl Inquiry<'_, '_> {
     pub fn missed(&mut self, read: &Course, write: &Write, written: &Course) {
         self.responses(read);
         self.acknowledgements(written, write);
-        if !self.overwritten(read, write, written) {
+        if !self.overwritten(read, write, written, read.began) {
             let (reading, owners) = (read.reading(), self.past.world.owners(&write.sent.key));
             let is_scan = reading.page().is_some_and(|it| it.is_scan());
             let stands_for = |node: &NodeId| reading.replaced_by(*node).unwrap_or(*node);
@@ -157,11 +157,16 @@ impl Inquiry<'_, '_> {
                 self.lost_there(node, erasure);
             }
         }
-        if !self.overwritten(read, write, written) {
+        // The request's own round can be the one that has replaced the write.
+        let is_overwritten = self.overwritten(read, write, written, read.ended);
+        let mut causes = self.steps.iter().flat_map(|it| &it.causes);
+        if !is_overwritten || !causes.any(|it| matches!(it, Cause::Command(_))) {
             let replicas = written.account.ballots.iter().map(|it| it.owner);
             for replica in replicas.filter(|it| !holders.contains(it)) {
                 self.undelivered(replica, by, write, written, true);
             }
+        }
+        if !holders.is_empty() {
             self.rule_of_gap(Gap::LostDisks);
         }
         self.end_chain(2);
@@ -183,26 +188,23 @@ impl Inquiry<'_, '_> {
         self.step(Instant::of(erasure), nodes, sentence).because(named_by([erasure]));
     }
 
-    /// Says so if an earlier round of consensus has missed a write, and has replaced it by an older version.
-    fn overwritten(&mut self, read: &Course, write: &Write, written: &Course) -> bool {
+    /// Says so if a round of consensus before `by` has missed a write, and has replaced it by an older version.
+    fn overwritten(&mut self, read: &Course, write: &Write, written: &Course, by: Instant) -> bool {
         let (past, key) = (self.past, &write.sent.key);
         let Some(own) = write.acknowledged(read.ended) else { return false };
-        let round =
-            past.notes([write.began, read.began]).find_map(|(at, node, note)| match *note {
-                Note::Proposes { request, ballot, found: Some(found) }
-                    if found < own && own < ballot =>
-                {
-                    past.course(request)
-                        .filter(|it| it.sent.key == *key)
-                        .map(|it| (at, node, Some(it)))
-                }
-                Note::ProposesAgain { key: ref of, ballot, found }
-                    if of == key && found < own && own < ballot =>
-                {
-                    Some((at, node, None))
-                }
-                _ => None,
-            });
+        let round = past.notes([write.began, by]).find_map(|(at, node, note)| match *note {
+            Note::Proposes { request, ballot, found: Some(found) }
+                if found < own && own < ballot =>
+            {
+                past.course(request).filter(|it| it.sent.key == *key).map(|it| (at, node, Some(it)))
+            }
+            Note::ProposesAgain { key: ref of, ballot, found }
+                if of == key && found < own && own < ballot =>
+            {
+                Some((at, node, None))
+            }
+            _ => None,
+        });
         let round = match round {
             Some((at, node, round)) => {
                 let sentence = phrase!(

@@ -45,6 +45,33 @@ fn a_query_in_another_region_can_be_replayed_as_a_consistent_one() {
 }
 
 #[test]
+fn a_refused_condition_can_overwrite_a_write_without_any_lost_disk() {
+    let script = r#"cluster nodes=3 seed=9 r=1 w=1 handoff=off anti_entropy=off
+        table Stock id
+        put Stock x '{"n":10}'
+        run 1s
+        split A
+        put Stock x '{"n":50}' via=A
+        heal
+        run 1s
+        put Stock x '{"n":49}' if='n = 50' via=B"#;
+    let words = ["wrote the older version again", "Rule: A round of consensus waits for 2"];
+    check(script, &["handoff=off", "split A", "w=1"], &words);
+}
+
+#[test]
+fn a_condition_can_meet_a_write_that_has_failed() {
+    let script = r#"cluster nodes=3
+        table Locks id
+        crash B C
+        put Locks L '{"owner":"ann"}' via=A
+        restart B C
+        run 30s
+        put Locks L '{"owner":"bob"}' if=absent"#;
+    check(script, &[], &["That write had failed"]);
+}
+
+#[test]
 fn a_delete_without_a_context_makes_no_read_stale() {
     let script = r#"cluster nodes=3 r=1 w=2 network=ideal
         table T id resolve=siblings

@@ -415,6 +415,8 @@ impl View<'_> {
     fn carried(&self, story: &Story, arrow: &Arrow) -> Option<(String, Tone)> {
         let is_stale = story.is_stale();
         let (stamp, is_old) = match arrow.kind {
+            // Such a round proposes the version that it has found, and not the client's.
+            MessageKind::Accept if story.is_condition_false => return None,
             MessageKind::Write | MessageKind::Accept => {
                 let tone = if story.is_outranked() { Tone::Warn } else { Tone::Good };
                 return Some((self.item.written_by(story)?.short, tone));

@@ -478,6 +478,9 @@ impl Case<'_> {
             () if is("{client} had read from") => self
                 .requests()
                 .any(|it| it.id != own.id && said.each(|node| self.has_voted(it, node))),
+            () if is("That write had failed") => {
+                self.requests().any(|it| it.sent.action.is_write() && it.has_failed())
+            }
             () if is("The write of that version had failed") || is("The delete had failed") => {
                 self.requests().any(|it| it.writes(key) && it.has_failed())
             }
