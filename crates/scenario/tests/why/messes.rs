@@ -56,7 +56,7 @@ fn a_refused_condition_can_overwrite_a_write_without_any_lost_disk() {
         run 1s
         put Stock x '{"n":49}' if='n = 50' via=B"#;
     let words = ["wrote the older version again", "Rule: A round of consensus waits for 2"];
-    check(script, &["handoff=off", "split A", "w=1"], &words);
+    check(script, &["anti_entropy=off", "handoff=off", "split A", "w=1"], &words);
 }
 
 #[test]
