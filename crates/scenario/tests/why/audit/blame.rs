@@ -197,7 +197,7 @@ impl Case<'_> {
         }
     }
 
-    /// Whether a request of the chain has a setting, as it is typed.
+    /// Whether a request of the chain has a setting, such as `r=1`.
     pub fn has_setting(&self, setting: &str) -> bool {
         self.requests().any(|request| settings_of(request).split(' ').any(|it| it == setting))
             || self.script.contains(setting) && !setting.starts_with(['r', 'w'])

@@ -57,7 +57,7 @@ impl State {
     }
 }
 
-/// An event, with what was in force when it happened.
+/// An event, with the faults and settings at its time.
 pub struct Entry {
     pub event: Event,
     pub state: Rc<State>,
