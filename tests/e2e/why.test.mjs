@@ -49,7 +49,7 @@ test("on a phone, What if is one tap away, and a replay keeps its way back witho
   await asks(page, "Why gate 18?");
   await page.keyboard.press("Escape");
   assert.match(await page.textContent("#replay-notice"), /B had not been isolated/);
-  await inView(page, "#leave-replay");
+  await inView(page, "#leave-replay", "#why");
   await page.click("#leave-replay");
   await page.locator("#replay-notice").waitFor({ state: "detached" });
   assert.deepEqual(page.complaints, []);

@@ -89,6 +89,8 @@ pub fn WhyPanel(PanelProps { driver, .. }: &PanelProps) -> Html {
             explainer.change(Why::close);
             if platform::is_nothing_focused() {
                 platform::focus_in_place("why");
+                // On a phone, the reader has scrolled down to the steps.
+                platform::find(".ring-pane").inspect(platform::scroll_into_view);
             }
         }
     });

@@ -28,4 +28,4 @@ mod placement;
 pub use directory::{Directory, Handover, KeyRange, Partition, PartitionId, Seat};
 pub use load::{Load, Usage};
 pub use log::{Content, Log, LogEntry, LogPosition};
-pub use news::{News, ReplicaRole, ReplicaStatus, SplitCause};
+pub use news::{News, ReplicaRole, ReplicaStatus, SplitCause, StepDown};

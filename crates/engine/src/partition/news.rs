@@ -5,6 +5,15 @@ use serde::{Deserialize, Serialize};
 use super::{Log, PartitionId};
 use crate::base::{Duration, NodeId, RequestId, VirtualTime, joined, words};
 
+/// The reason why a leader becomes a follower.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepDown {
+    /// It has not heard from a majority for too long.
+    NoMajority,
+    HigherTerm,
+    Handover,
+}
+
 /// A decision of a replica about its partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum News {
@@ -33,6 +42,9 @@ pub enum News {
     },
     StepsDown {
         term: u64,
+        /// Like the causes of an event, it enters no digest or stored format.
+        #[serde(skip)]
+        why: Option<StepDown>,
     },
     HandsOver {
         to: NodeId,
@@ -96,7 +108,7 @@ impl News {
                 wait.readable()
             ),
             Self::Serves { term } => format!("begins to serve {partition}, term {term}"),
-            Self::StepsDown { term } => format!("stops leading {partition}, term {term}"),
+            Self::StepsDown { term, .. } => format!("stops leading {partition}, term {term}"),
             Self::HandsOver { to } => format!("hands {partition} over to {to}"),
             Self::KeepsLeading => format!("keeps {partition}: no follower can take over"),
             Self::Holds { .. } => format!("holds the request until it may serve {partition}"),

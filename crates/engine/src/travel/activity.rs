@@ -36,6 +36,13 @@ const KEPT: u64 = 240;
 /// The counts of each node's keys are halved after so many slots.
 const KEYS_FADE: u64 = 3 * OF_LATE;
 
+/// Some counts, and the time that they cover.
+#[derive(Clone, Debug)]
+pub struct Measured<Counts = Slot> {
+    pub counts: Counts,
+    pub span: Duration,
+}
+
 /// The number of failed attempts with each cause, whether or not they were retried.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FailedAttempts([u64; FailureCause::ALL.len()]);
@@ -216,13 +223,13 @@ impl Activity {
         self.keys.clear();
     }
 
-    /// Returns the demand on each node in the slots that begin between two times, and the time that they cover.
-    pub(super) fn demand(&self, from: VirtualTime, until: VirtualTime) -> (Vec<Demand>, Duration) {
+    /// Returns the demand on each node in the slots that begin between two times.
+    pub(super) fn demand(&self, from: VirtualTime, until: VirtualTime) -> Measured<Vec<Demand>> {
         let (first, mut all) = (from.0.div_ceil(SLOT.0), Vec::new());
         for slot in (first..=until.0 / SLOT.0).filter_map(|number| self.slot(number)) {
             add_demand(&mut all, &slot.demand);
         }
-        (all, Duration(until.0.saturating_sub(first * SLOT.0)))
+        Measured { counts: all, span: Duration(until.0.saturating_sub(first * SLOT.0)) }
     }
 
     pub(super) fn workload_begins(&mut self, now: VirtualTime) {
@@ -266,14 +273,14 @@ impl Activity {
         self.since.is_some()
     }
 
-    /// Returns the counts of the last second, and the time that they cover.
-    pub fn of_late(&self, now: VirtualTime) -> (Slot, Duration) {
+    /// Returns the counts of the last second.
+    pub fn of_late(&self, now: VirtualTime) -> Measured {
         let present = now.0 / SLOT.0;
         self.second_to(present, now)
     }
 
     /// Like [`Activity::of_late`], for every slot of the last minute, oldest first.
-    pub fn minute(&self, now: VirtualTime) -> Vec<(Slot, Duration)> {
+    pub fn minute(&self, now: VirtualTime) -> Vec<Measured> {
         let present = now.0 / SLOT.0;
         let begun = self.since.unwrap_or_default().0 / SLOT.0;
         let first = present.saturating_sub(KEPT - OF_LATE).max(begun);
@@ -281,14 +288,13 @@ impl Activity {
         (first..=present).map(|number| self.second_to(number, ends(number))).collect()
     }
 
-    /// Returns the counts of the second before a slot and of that slot up to `end`, and the time
-    /// that they cover.
-    fn second_to(&self, last: u64, end: VirtualTime) -> (Slot, Duration) {
+    /// Returns the counts of the second before a slot and of that slot up to `end`.
+    fn second_to(&self, last: u64, end: VirtualTime) -> Measured {
         let first = last.saturating_sub(OF_LATE);
         let mut all = Slot::default();
         (first..=last).filter_map(|number| self.slot(number)).for_each(|slot| all.add(slot));
         let begin = VirtualTime(first * SLOT.0).max(self.since.unwrap_or_default());
-        (all, end.since(begin).max(LEAST))
+        Measured { counts: all, span: end.since(begin).max(LEAST) }
     }
 
     /// Returns a slot by its number, if it is kept.

@@ -64,7 +64,7 @@ mod summaries;
 mod timeline;
 mod wait;
 
-pub use activity::{Activity, FailedAttempts, Percentile, Slot};
+pub use activity::{Activity, FailedAttempts, Measured, Percentile, Slot};
 pub use branches::{Beginning, Branch, BranchId};
 pub use compare::{Comparison, Difference, Side};
 pub use demand::Demand;

@@ -13,7 +13,7 @@
 //!
 //! Requests arrive at random, so a measurement may fit no row. Then the cause is not known.
 
-use super::{Demand, Metrics, Slot};
+use super::{Demand, Measured, Metrics, Slot};
 use crate::base::{Duration, NodeId, VirtualTime};
 use crate::protocol::{Capability, WorkOrigin};
 use crate::sim::{Command, QueueStatus, World};
@@ -114,7 +114,7 @@ impl Overload {
         let spare = world.config().n.saturating_sub(world.config().r);
         self.is_by_first_attempts()
             && self.nodes.len() <= spare.into()
-            && metrics.activity().of_late(world.now()).0.is_untroubled(world)
+            && metrics.activity().of_late(world.now()).counts.is_untroubled(world)
     }
 }
 
@@ -145,8 +145,8 @@ struct Rates {
 }
 
 impl Rates {
-    fn of(node: NodeId, (all, span): &(Vec<Demand>, Duration)) -> Self {
-        let demand = all.get(node.index()).copied().unwrap_or_default();
+    fn of(node: NodeId, Measured { counts, span }: &Measured<Vec<Demand>>) -> Self {
+        let demand = counts.get(node.index()).copied().unwrap_or_default();
         let seconds = span.0.max(1) as f64 / 1e6;
         let rate = |operations: u32| f64::from(operations) / seconds;
         Self {
@@ -231,7 +231,7 @@ impl<'a> Cluster<'a> {
         let running = members.filter(|it| world.is_up(*it) && !world.faults().is_paused(*it));
         let member =
             |node| Member { node, queue: world.queue(node), rates: Rates::of(node, &demand) };
-        Self { world, metrics, members: running.map(member).collect(), span: demand.1 }
+        Self { world, metrics, members: running.map(member).collect(), span: demand.span }
     }
 
     /// Returns the worst overload of the nodes that are asked for.

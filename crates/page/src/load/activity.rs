@@ -5,7 +5,9 @@ use crate::text::counts::{self, grouped};
 use ringscope_engine::base::{Duration, NodeId, VirtualTime};
 use ringscope_engine::protocol::Limit;
 use ringscope_engine::sim::World;
-use ringscope_engine::travel::{Activity, Demand, Metrics, Percentile, Slot, WorkloadSummary};
+use ringscope_engine::travel::{
+    Activity, Demand, Measured, Metrics, Percentile, Slot, WorkloadSummary,
+};
 
 /// Number of ended workloads that are listed.
 const SUMMARIES: usize = 3;
@@ -16,7 +18,7 @@ pub fn title(is_playing: bool) -> &'static str {
 
 /// Summarises the results of a workload in a sentence.
 pub fn words(activity: &Activity, now: VirtualTime) -> String {
-    let (slot, span) = activity.of_late(now);
+    let Measured { counts: slot, span } = activity.of_late(now);
     let rate = |count: u32| grouped(per_second(count, span).round() as usize);
     let (asked, done) = (rate(slot.asked), rate(slot.latency.total() as u32));
     let words = match slot.failed {

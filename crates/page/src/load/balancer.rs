@@ -95,7 +95,7 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
     let metrics = session.history().metrics();
     let overload = Overload::of(world, metrics);
     let needs_capacity = overload.as_ref().is_some_and(Overload::needs_capacity)
-        && !metrics.activity().of_late(world.now()).0.is_untroubled(world);
+        && !metrics.activity().of_late(world.now()).counts.is_untroubled(world);
     let (reason, node, load) = match finding.map(|it| (it.reason, it.hottest)) {
         _ if policy == Policy::Off => {
             return plain(text!("Off: token ranges stay where they are."));
@@ -173,7 +173,8 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
 /// rates differ from it by more than chance.
 fn is_current(session: &PageSession, reason: Reason, load: OfMean) -> bool {
     let (world, activity) = (session.world(), session.history().metrics().activity());
-    let (slot, members) = (activity.of_late(world.now()).0, world.preference_lists().members());
+    let (slot, members) =
+        (activity.of_late(world.now()).counts, world.preference_lists().members());
     let count = |node: &NodeId| f64::from(load_of(*node, &slot, has_capacity(world)));
     let capacity = |node: &NodeId| capacity_of(*node, world);
     let mean_of =

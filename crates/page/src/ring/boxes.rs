@@ -286,7 +286,7 @@ pub(super) fn nodes(scene: &Scene) -> Vec<NodeBox> {
             rows,
             vote: story.and_then(|story| vote(story, node)),
             load: scene.shows_load().then(|| load.share()),
-            is_overloaded: queue.is_some_and(|it| it.1.is_overloaded),
+            is_overloaded: queue.is_some_and(|(_, queue)| queue.is_overloaded),
             standing,
             is_up: status.up,
             is_replica: replica.is_some_and(|replica| replica.place.is_some()),

@@ -463,10 +463,10 @@ fn served(session: &PageSession) -> Vec<u32> {
     if !world.has_workload() {
         return Vec::new();
     }
-    let (slot, span) = session.history().metrics().activity().of_late(world.now());
-    let mut served = slot.served;
+    let recent = session.history().metrics().activity().of_late(world.now());
+    let mut served = recent.counts.served;
     // An empty list would mean that no workload is running.
     served.resize(served.len().max(1), 0);
-    served.iter_mut().for_each(|count| *count = per_second(*count, span).round() as u32);
+    served.iter_mut().for_each(|count| *count = per_second(*count, recent.span).round() as u32);
     served
 }

@@ -16,7 +16,7 @@ use ringscope_engine::base::{Duration, NodeId, VirtualTime, heap_sort, tenths};
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::protocol::load::{Balancing, Change, OfMean, Policy, Step};
 use ringscope_engine::sim::{Keys, Workload, World};
-use ringscope_engine::travel::{Activity, Slot};
+use ringscope_engine::travel::{Activity, Measured};
 
 const COLUMNS: usize = 24;
 /// Of a larger cluster, the busiest nodes are drawn: as many as fit, within these limits.
@@ -48,16 +48,16 @@ impl Rates {
             VirtualTime((world.now().0 / slot + 1).checked_sub(points.len() as u64)? * slot);
         if !world.has_workload() {
             // Each point covers the second before it, so the last ones are partly idle.
-            let busy = points.iter().rposition(|(slot, _)| slot.asked > 0)? + 1;
+            let busy = points.iter().rposition(|it| it.counts.asked > 0)? + 1;
             points.truncate(if busy < points.len() { busy.saturating_sub(4).max(1) } else { busy });
         }
         let step = points.len().div_ceil(COLUMNS).max(2);
         let are_percent = traffic::has_capacity(world);
         let row = |&node: &NodeId| {
             let unit = if are_percent { capacity_of(node, world) / 100.0 } else { 1.0 };
-            let rate = |points: &[(Slot, Duration)]| {
-                let load = points.iter().map(|(slot, _)| load_of(node, slot, are_percent)).sum();
-                per_second(load, Duration(points.iter().map(|(_, span)| span.0).sum())) / unit
+            let rate = |points: &[Measured]| {
+                let load = points.iter().map(|it| load_of(node, &it.counts, are_percent)).sum();
+                per_second(load, Duration(points.iter().map(|it| it.span.0).sum())) / unit
             };
             (node, points.chunks(step).map(rate).collect())
         };

@@ -69,11 +69,18 @@ enum Row {
     Done(Outcome),
 }
 
+/// The reader's latest request with a response.
+#[derive(Clone, Copy, PartialEq)]
+struct Latest {
+    branch: BranchId,
+    request: RequestId,
+    is_over: bool,
+}
+
 #[derive(Default)]
 pub struct Why {
     shown: Option<Result<Shown, String>>,
-    /// The reader's latest request with a response, and whether it is over.
-    latest: Option<(BranchId, RequestId, bool)>,
+    latest: Option<Latest>,
     /// The branch at whose end the cursor was, if the panel has moved it.
     left_end: Option<BranchId>,
     /// Whether the panel has paused the traffic.
@@ -90,10 +97,13 @@ impl Why {
         }
         let shown = self.explanation().map(|it| it.request);
         let question = session.explained.question.take().or(match (before, self.latest) {
-            (Some(before), Some(now)) if (before.0, before.1) == (now.0, now.1) => {
-                (before != now && shown == Some(now.1)).then_some(Question::About(now.1))
+            (Some(before), Some(now))
+                if (before.branch, before.request) == (now.branch, now.request) =>
+            {
+                (before != now && shown == Some(now.request))
+                    .then_some(Question::About(now.request))
             }
-            (_, now) => now.filter(|_| self.shown.is_some()).map(|it| Question::About(it.1)),
+            (_, now) => now.filter(|_| self.shown.is_some()).map(|it| Question::About(it.request)),
         });
         question.map(|it| self.answer(session, it)).is_some()
     }
@@ -218,7 +228,7 @@ impl Why {
         self.return_to_end(session);
         match latest(session) {
             _ if self.has_paused => session.set_playing(true),
-            Some((_, request, _)) if session.story().is_some() => {
+            Some(Latest { request, .. }) if session.story().is_some() => {
                 session.perform(Action::FocusRequest(request))
             }
             _ => {}
@@ -287,9 +297,10 @@ fn shown_rows(explanation: &Explanation, rows: &[Row]) -> usize {
     if rows[..usual].iter().all(is_no_cure) { rows.len() } else { usual }
 }
 
-fn latest(session: &PageSession) -> Option<(BranchId, RequestId, bool)> {
+fn latest(session: &PageSession) -> Option<Latest> {
     let story = session.stories().find(|it| it.answer.is_some())?;
-    Some((session.history().branch().id, story.request, story.is_over()))
+    let branch = session.history().branch().id;
+    Some(Latest { branch, request: story.request, is_over: story.is_over() })
 }
 
 fn outcome(Outcome { sentence, effect }: &Outcome, wording: &Wording) -> (String, Tone) {
@@ -308,6 +319,6 @@ fn outcome(Outcome { sentence, effect }: &Outcome, wording: &Wording) -> (String
 fn contents(explanation: &Explanation) -> Vec<&Item> {
     let words = explanation.steps.iter().flat_map(|it| &it.sentences).flat_map(|it| &it.words);
     let contents =
-        words.filter_map(|it| if let Word::Content(all) = &it.1 { Some(all) } else { None });
+        words.filter_map(|(_, word)| if let Word::Content(all) = word { Some(all) } else { None });
     contents.flatten().filter_map(|it| it.as_deref()).collect()
 }

@@ -36,8 +36,9 @@ impl Wording {
 
     /// Words a part of a sentence.
     pub fn words(&self, phrase: &Phrase) -> String {
-        let words: Vec<String> = phrase.words.iter().map(|it| self.word(&it.1)).collect();
-        let pairs = phrase.words.iter().zip(&words).map(|(it, word)| (it.0, word as &dyn Display));
+        let words =
+            Vec::from_iter(phrase.words.iter().map(|(name, word)| (*name, self.word(word))));
+        let pairs = words.iter().map(|(name, word)| (*name, word as &dyn Display));
         text::filled(phrase.english(), &pairs.collect::<Vec<_>>()).replace(" = ", "\u{a0}=\u{a0}")
     }
 
@@ -46,9 +47,7 @@ impl Wording {
         let words = self.words(phrase);
         // The reader's name for a node keeps its letter case.
         let first = text::next_placeholder(text::of(phrase.english()));
-        let is_node = |name| {
-            phrase.words.iter().any(|it| matches!(it, (own, Word::Nodes(_)) if *own == name))
-        };
+        let is_node = |name| matches!(phrase.word(name), Some(Word::Nodes(_)));
         if first.is_some_and(|(before, name, _)| before.is_empty() && is_node(name)) {
             return words;
         }

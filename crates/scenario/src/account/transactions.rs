@@ -76,7 +76,7 @@ impl Account {
             return self.steps.requests.extend(step.map(|step| (*request, step)));
         }
         let mut requests = self.steps.requests.iter();
-        let Some(&(_, step)) = requests.rfind(|it| Some(it.0) == event.kind.request()) else {
+        let Some(&(_, step)) = requests.rfind(|(id, _)| Some(*id) == event.kind.request()) else {
             return;
         };
         let count = self.arrows.len();

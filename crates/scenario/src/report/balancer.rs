@@ -7,7 +7,7 @@ use ringscope_engine::base::{Duration, NodeId, counted, hundredths, joined, tent
 use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::quorum::Node;
 use ringscope_engine::sim::World;
-use ringscope_engine::travel::{History, Slot, WorkloadSummary};
+use ringscope_engine::travel::{History, Measured, Slot, WorkloadSummary};
 use ringscope_syntax::command_line;
 
 /// Reports the load of each node, the balancer's finding, and its last changes of the ring.
@@ -60,8 +60,8 @@ pub(super) fn workloads(history: &History) -> String {
     }
     history.metrics().ended_workloads().for_each(|it| text += &summary(it));
     let activity = history.metrics().activity();
-    let (Slot { asked, latency, failed, mut served, retries, failed_attempts, .. }, span) =
-        activity.of_late(world.now());
+    let Measured { counts, span } = activity.of_late(world.now());
+    let Slot { asked, latency, failed, mut served, retries, failed_attempts, .. } = counts;
     if asked == 0 && latency.total() == 0 && failed == 0 {
         return text;
     }

@@ -7,7 +7,7 @@ use super::inquiry::{Change, Inquiry, Step};
 use super::past::{Past, Write, writer_of};
 use super::phrase::phrase;
 use crate::account::Instant;
-use ringscope_engine::base::{Duration, RequestId};
+use ringscope_engine::base::{Duration, NodeId, RequestId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::expiry::is_expired;
 use ringscope_engine::protocol::{self, Address, Answer, Note, Timestamps};
@@ -98,7 +98,9 @@ impl Inquiry<'_, '_> {
         step.remark =
             Some(phrase!("A replica acknowledges a write even if it keeps its own version."));
         if is_behind && lower.time.clock_us() == 0 {
-            step.and(phrase!("A clock shows no time before 0."));
+            step.and(phrase!(
+                "A clock that is set back does not go below 0, the start of the run."
+            ));
         }
         let (node, value) = (higher.dot.node, vec![winner.version.item.clone()]);
         let sentence = match is_counted {
@@ -149,15 +151,12 @@ impl Inquiry<'_, '_> {
         self.causes_of_failure(&written, failure);
         (self.steps[0], self.ideas) = (first, Vec::new());
         let copies = self.past.copies(write, read.ended);
-        let direct = copies
-            .iter()
-            .filter(|it| matches!(it.2, protocol::Cause::Write | protocol::Cause::Round));
-        for (at, nodes, _) in direct {
-            self.step(
-                *at,
-                *nodes,
-                phrase!("The write was stored on {nodes} nevertheless.", nodes = *nodes),
-            );
+        for copy in copies {
+            if matches!(copy.by, protocol::Cause::Write | protocol::Cause::Round) {
+                let nodes = copy.node;
+                let sentence = phrase!("The write was stored on {nodes} nevertheless.", nodes);
+                self.step(copy.at, nodes, sentence);
+            }
         }
         self.spread(read, &write.stamps, write.began);
     }
@@ -189,7 +188,7 @@ impl Inquiry<'_, '_> {
             let last = requests.rfind(|(_, it)| {
                 it.client == client && it.key == write.sent.key && !it.action.is_write()
             });
-            let stale = last.and_then(|it| self.follow(it.0)).filter(|it| {
+            let stale = last.and_then(|(request, _)| self.follow(request)).filter(|it| {
                 matches!(it.answer, Answer::Siblings { context, .. } if other.acknowledged(it.began).is_some_and(|stamp| !context.contains(stamp.dot)))
             });
             if let Some((stale, earlier)) =
@@ -312,23 +311,32 @@ impl Inquiry<'_, '_> {
                 phrase!("With a TTL, the table deletes each item whose time has passed."),
             );
         }
-        let (readers, was_there) =
-            (read.reading().voters(), past.origin.stored().any(|(_, it, _)| it == key));
+        let readers = read.reading().voters();
+        let restored = || past.origin.stored().filter(|(_, it, _)| *it == key);
+        let was_there = restored().next().is_some();
+        let had_item = |node: NodeId| {
+            restored().any(|(holder, _, held)| holder == node && !held.newest().is_tombstone())
+        };
         let removes = |kind: &EventKind| match kind {
             EventKind::Commanded(command) => {
                 matches!(&**command, Command::DropTable(table) | Command::Archive(Archiving::Restore { name: table, .. }) if table == key.table())
             }
-            EventKind::Wiped { node, .. } => was_there && readers.contains(node),
+            EventKind::Wiped { node, .. } => readers.contains(node) && had_item(*node),
             _ => false,
         };
         let removal = past.matching([past.start(), by], removes).next_back();
         let in_any_region = past.writes(by, |it| it.in_region(None) == key.in_region(None));
-        let is_unwritten = in_any_region.iter().all(|it| it.acknowledged(read.began).is_none());
+        let acknowledged =
+            || in_any_region.iter().filter(|it| it.acknowledged(read.began).is_some());
         let (sentence, causes) = match removal {
-            _ if !is_unwritten || !past.is_whole => {
+            _ if !acknowledged().all(Write::is_delete) || !past.is_whole => {
                 self.steps[0].because([Cause::NotFound]);
                 return;
             }
+            _ if let Some(delete) = acknowledged().next_back() => (
+                phrase!("Of the writes of this item, only deletes had succeeded."),
+                vec![Cause::Request(delete.request)],
+            ),
             Some(event) => {
                 (phrase!("No write of this item had succeeded since."), named_by([event]))
             }

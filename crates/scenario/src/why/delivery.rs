@@ -38,6 +38,8 @@ pub(super) enum Holdup {
     Disk,
     /// A read has met a proposal.
     Undecided,
+    /// The request came from a later epoch of the ring than the node's.
+    OlderEpoch,
     Unknown,
 }
 
@@ -97,6 +99,10 @@ impl Holdup {
             Self::Undecided => {
                 phrase!("The read waited on {nodes} until an earlier write was decided.", nodes)
             }
+            Self::OlderEpoch => phrase!(
+                "The ring was changing. {nodes} did not know that yet, and had to be asked again.",
+                nodes
+            ),
             Self::Unknown => {
                 phrase!("The request reached {nodes}, but was not done in time.", nodes)
             }
@@ -174,6 +180,10 @@ impl Past<'_> {
         let has_proposal = events().any(|it| {
             matches!(it.kind, EventKind::Noted { note: Note::AwaitsDecision { .. }, .. })
         });
+        let refusal = course.arrows().rfind(|it| {
+            (it.kind, it.from) == (MessageKind::Behind, node.into())
+                && (span[0]..=span[1]).contains(&it.sent)
+        });
         let began = events().next_back().map_or(span[0].at, |it| it.at);
         match last_in_queue.map(|it| &it.kind) {
             Some(EventKind::Unserved { why: Unserved::QueueFull, .. }) => {
@@ -182,6 +192,9 @@ impl Past<'_> {
             _ if !stops.is_empty() => (Holdup::Stopped, [stops, disk].concat()),
             Some(EventKind::Queued { .. } | EventKind::Unserved { .. }) => {
                 (Holdup::Queued, self.load(node, span[0]))
+            }
+            _ if let Some(refusal) = refusal => {
+                (Holdup::OlderEpoch, or_not_found(self.ring_change(refusal.to, refusal.sent)))
             }
             _ if has_proposal => {
                 let is_round = |kind, [from, to]: [Address; 2]| {
@@ -197,6 +210,15 @@ impl Past<'_> {
             }
             _ => (Holdup::Unknown, vec![Cause::NotFound]),
         }
+    }
+
+    /// Returns the commands for which a node has last switched to another epoch.
+    fn ring_change(&self, of: Address, by: Instant) -> Vec<Cause> {
+        let switches = |kind: &EventKind| match *kind {
+            EventKind::Noted { node, note: Note::Follows { .. } } => of == node.into(),
+            _ => false,
+        };
+        named_by(self.matching([self.start(), by], switches).next_back())
     }
 
     /// The longest time in which a record becomes durable: it can wait for the sync before its own.

@@ -61,7 +61,7 @@ impl Inquiry<'_, '_> {
             Gap::SloppyQuorum => (
                 "06-sloppy-quorum",
                 phrase!(
-                    "A sloppy quorum counts other nodes than the replicas, so R + W > N promises no overlap."
+                    "A sloppy quorum can count other nodes than the replicas, so R + W > N promises no overlap."
                 ),
             ),
             Gap::LoweredW => (

@@ -49,7 +49,8 @@ impl Step {
         let repeats = self.sentences.ends_with(&other.sentences);
         let mut pairs = self.sentences.iter().zip(&other.sentences);
         (repeats
-            || self.sentences.len() == other.sentences.len() && pairs.all(|it| it.0.is_like(it.1)))
+            || self.sentences.len() == other.sentences.len()
+                && pairs.all(|(one, other)| one.is_like(other)))
             && end(self) == end(other)
     }
 }

@@ -29,7 +29,7 @@ impl Inquiry<'_, '_> {
             .because([Cause::Request(write.request)]);
         let is_update = |note: &Note| matches!(note, Note::Queues { entry, stamp, .. } if entry.table() == query.sent.key.table() && write.stamps.contains(stamp));
         let queued = past.notes([write.began, query.ended]).find(|(.., note)| is_update(note));
-        let stored = past.copies(write, query.ended).first().map(|&(at, node, _)| (at, node));
+        let stored = past.copies(write, query.ended).first().map(|it| (it.at, it.node));
         if let Some((at, node)) = queued.map(|(at, node, _)| (at, node)).or(stored) {
             for nodes in readers {
                 let causes =

@@ -71,8 +71,8 @@ fn parts<'a>(course: &'a Course) -> Vec<Part<'a>> {
             }
             _ => None,
         };
-        let last = course.arrows().filter_map(reached).max_by_key(|it| it.0);
-        let span = [last.map_or(course.began, |it| it.0), now];
+        let last = course.arrows().filter_map(reached).max_by_key(|(at, _)| *at);
+        let span = [last.map_or(course.began, |(at, _)| at), now];
         parts.push(Part {
             activity: Activity::Stay(place, wait_in(course, place, span, is_voting)),
             span,
@@ -204,23 +204,19 @@ impl Inquiry<'_, '_> {
     /// Adds the longest legs as steps, if faults, queues or leaders have caused most of the latency.
     /// Returns whether they have.
     pub fn slowest_legs(&mut self, course: &Course) -> bool {
-        let mut all: Vec<(Part, Vec<Cause>)> =
-            parts(course).into_iter().map(|it| (it, self.causes_of(course, &it))).collect();
-        let is_usual = |(part, causes): &&(Part, Vec<Cause>)| {
-            causes.is_empty() || matches!(part.activity, Activity::Refusal(_))
+        let mut all = parts(course);
+        let is_usual = |part: &&Part| {
+            matches!(part.activity, Activity::Refusal(_)) || self.causes_of(course, part).is_empty()
         };
-        let usual: u64 = all.iter().filter(is_usual).map(|it| it.0.took().0).sum();
+        let usual: u64 = all.iter().filter(is_usual).map(|it| it.took().0).sum();
         let is_slow = 2 * usual < course.took().0;
         heap_sort(&mut all, |one, other| {
-            other.0.took().cmp(&one.0.took()).then(one.0.span.cmp(&other.0.span))
+            other.took().cmp(&one.took()).then(one.span.cmp(&other.span))
         });
-        let is_long = |at: usize, part: &Part| {
-            at == 0 || 100 * part.took().0 >= LEAST_SHARE * course.took().0
-        };
-        let most = if is_slow { MOST_LEGS } else { 0 };
-        for (_, (part, causes)) in
-            all.into_iter().enumerate().take(most).filter(|(at, it)| is_long(*at, &it.0))
-        {
+        let long = all.iter().filter(|it| 100 * it.took().0 >= LEAST_SHARE * course.took().0);
+        let count = if is_slow { long.count().clamp(1, MOST_LEGS) } else { 0 };
+        for part in all.iter().take(count) {
+            let causes = self.causes_of(course, part);
             let leg = part.leg();
             let place =
                 if matches!(leg.ends[0], Address::Node(_)) { leg.ends[0] } else { leg.ends[1] };

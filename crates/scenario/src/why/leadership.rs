@@ -3,12 +3,12 @@
 use super::cause::{Cause, blamed, named_by, or_not_found, setting};
 use super::course::Course;
 use super::delivery::{Mishap, lately};
-use super::inquiry::Inquiry;
+use super::inquiry::{Change, Inquiry};
 use super::past::Past;
 use super::phrase::{Phrase, phrase};
 use crate::account::{Arrows, Instant, QuorumState};
 use ringscope_engine::base::{NodeId, RequestId};
-use ringscope_engine::partition::{News, PartitionId};
+use ringscope_engine::partition::{News, PartitionId, StepDown};
 use ringscope_engine::protocol::{Address, MessageKind, Note};
 use ringscope_engine::sim::{Command, Event, EventKind};
 
@@ -142,9 +142,7 @@ impl Inquiry<'_, '_> {
             Some((at, node, News::Stands { .. } | News::Elected { .. })) => {
                 (at, node, phrase!("{node} stood for election, and could not lead yet.", node))
             }
-            Some((at, node, News::StepsDown { .. })) => {
-                (at, node, phrase!("{node} had stopped leading.", node))
-            }
+            Some((at, node, News::StepsDown { why, .. })) => (at, node, stepped_down(node, *why)),
             // Faults among the replicas explain nothing if the request has not reached any of them.
             _ if causes.is_empty()
                 || !course.arrows().any(|it| {
@@ -229,6 +227,7 @@ impl Inquiry<'_, '_> {
                 nodes
             );
             self.step(read.ended, place, sentence).because([setting("lease", "off")]);
+            self.ideas.push(Change::Mode("lease", "2s"));
             return;
         }
         let election = past.news(read, lately(read.ended)).map(|(event, ..)| event);
@@ -244,6 +243,21 @@ impl Inquiry<'_, '_> {
         );
         let margin = (!drifts.is_empty()).then(|| setting("margin", modes.margin));
         self.step(read.ended, place, sentence).because(or_not_found(drifts)).because(margin);
+    }
+}
+
+fn stepped_down(node: NodeId, why: Option<StepDown>) -> Phrase {
+    match why {
+        Some(StepDown::NoMajority) => {
+            phrase!("{node} had stopped leading, because it no longer heard from a majority.", node)
+        }
+        Some(StepDown::HigherTerm) => {
+            phrase!("{node} had stopped leading, because another node had begun an election.", node)
+        }
+        Some(StepDown::Handover) => {
+            phrase!("{node} had stopped leading, so that another node could take over.", node)
+        }
+        None => phrase!("{node} had stopped leading.", node),
     }
 }
 

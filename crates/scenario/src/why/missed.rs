@@ -280,10 +280,10 @@ impl Inquiry<'_, '_> {
             }
             return;
         }
-        match past.copies(write, by).iter().rfind(|(_, node, _)| *node == replica) {
+        match past.copies(write, by).iter().rfind(|it| it.node == replica) {
             // A scan may have asked it for other token ranges only.
-            Some((stored, ..)) => past
-                .erasure(replica, [*stored, by])
+            Some(copy) => past
+                .erasure(replica, [copy.at, by])
                 .into_iter()
                 .for_each(|it| self.lost_there(replica, it)),
             None => self.undelivered(replica, by, write, written, false),
@@ -365,10 +365,10 @@ impl Inquiry<'_, '_> {
         self.step(Instant::of(fetch), nodes, sentence).because(named_by([fetch]));
         let copies = self.past.copies(write, Instant::of(fetch));
         for replica in written.account.ballots.iter().map(|it| it.owner) {
-            match copies.iter().find(|(_, node, _)| *node == replica) {
-                Some((stored, ..)) => self
+            match copies.iter().find(|it| it.node == replica) {
+                Some(copy) => self
                     .past
-                    .erasure(replica, [*stored, by])
+                    .erasure(replica, [copy.at, by])
                     .into_iter()
                     .for_each(|it| self.lost_there(replica, it)),
                 None => self.undelivered(replica, Instant::of(fetch), write, written, true),

@@ -60,7 +60,7 @@ use course::{Course, found};
 use inquiry::Inquiry;
 use past::Past;
 use phrase::phrase;
-use ringscope_engine::base::{Duration, Error, RequestId, Result};
+use ringscope_engine::base::{Duration, Error, RequestId, Result, VirtualTime};
 use ringscope_engine::protocol::{Answer, ClientRequest};
 use ringscope_engine::sim::EventKind;
 use ringscope_engine::storage::ItemKey;
@@ -153,26 +153,31 @@ fn question(course: &Course, finding: Finding) -> Phrase {
     }
 }
 
+/// The end of a request, among which [`notable`] chooses.
+#[derive(Clone, Copy)]
+struct Ending {
+    at: VirtualTime,
+    request: RequestId,
+    took: Duration,
+    is_traffic: bool,
+    has_failed: bool,
+}
+
 fn notable(history: &History) -> Option<RequestId> {
     let end = history.moment().events;
     let events = history.events().iter().rev().skip_while(|it| it.seq >= end);
-    let mut answers = events
-        .filter_map(|event| match &event.kind {
-            EventKind::Answered { request, client, answer, took, .. } if !client.is_service() => {
-                Some((
-                    event.at,
-                    *request,
-                    client.workload().is_some(),
-                    answer.failure().is_some(),
-                    *took,
-                ))
-            }
-            _ => None,
-        })
-        .peekable();
-    let &(last, request, is_traffic, ..) = answers.peek()?;
-    let recent =
-        answers.take_while(|it| is_traffic && last.since(it.0) <= RECENT).filter(|it| it.2);
-    let worst = recent.max_by_key(|&(at, _, _, has_failed, took)| (has_failed.then_some(at), took));
-    Some(worst.map_or(request, |it| it.1))
+    let endings = events.filter_map(|event| match event.kind {
+        EventKind::Answered { request, client, ref answer, took, .. } if !client.is_service() => {
+            let (is_traffic, has_failed) =
+                (client.workload().is_some(), answer.failure().is_some());
+            Some(Ending { at: event.at, request, took, is_traffic, has_failed })
+        }
+        _ => None,
+    });
+    let mut endings = endings.peekable();
+    let last = *endings.peek()?;
+    let recent = endings.take_while(|it| last.is_traffic && last.at.since(it.at) <= RECENT);
+    let traffic = recent.filter(|it| it.is_traffic);
+    let worst = traffic.max_by_key(|it| (it.has_failed.then_some(it.at), it.took));
+    Some(worst.unwrap_or(last).request)
 }

@@ -41,10 +41,20 @@ pub(super) struct Write<'a> {
     pub stamps: Vec<Stamp>,
 }
 
+/// A node's copy of a write.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct StoredCopy {
+    pub at: Instant,
+    pub node: NodeId,
+    /// The way in which it got there.
+    pub by: Cause,
+}
+
 impl Write<'_> {
     /// Returns its stamp, if its client had an acknowledgement by then.
     pub fn acknowledged(&self, by: Instant) -> Option<Stamp> {
-        match self.answer.filter(|(_, at)| *at <= by)?.0 {
+        let (answer, _) = self.answer.filter(|(_, at)| *at <= by)?;
+        match answer {
             Answer::Written { stamp } | Answer::Changed { stamp, .. } => Some(*stamp),
             _ => None,
         }
@@ -250,12 +260,12 @@ impl<'a> Past<'a> {
         writes
     }
 
-    /// Returns where and when nodes stored a write as their copy of the item, and how they got it.
-    pub fn copies(&self, write: &Write, by: Instant) -> Vec<(Instant, NodeId, Cause)> {
+    /// Returns the copies of a write that nodes have stored up to an instant, oldest first.
+    pub fn copies(&self, write: &Write, by: Instant) -> Vec<StoredCopy> {
         let copies = self.notes([write.began, by]).filter_map(|(at, node, note)| match *note {
             // An index entry has the stamp of its item.
             Note::Applied { stamp, cause, .. } if cause != Cause::Index => {
-                write.stamps.contains(&stamp).then_some((at, node, cause))
+                write.stamps.contains(&stamp).then_some(StoredCopy { at, node, by: cause })
             }
             _ => None,
         });

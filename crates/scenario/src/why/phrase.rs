@@ -49,9 +49,13 @@ const NODES: &str = "nodes";
 
 impl Phrase {
     pub fn english(&self) -> &'static str {
-        let are_several =
-            |it: &(&str, Word)| matches!(it, (NODES, Word::Nodes(nodes)) if nodes.len() > 1);
-        self.plural.filter(|_| self.words.iter().any(are_several)).unwrap_or(self.singular)
+        let are_several = matches!(self.word(NODES), Some(Word::Nodes(nodes)) if nodes.len() > 1);
+        self.plural.filter(|_| are_several).unwrap_or(self.singular)
+    }
+
+    /// Returns the value of a placeholder.
+    pub fn word(&self, name: &str) -> Option<&Word> {
+        self.words.iter().find(|(own, _)| *own == name).map(|(_, word)| word)
     }
 
     /// Takes the text of another phrase for the case of several nodes.
@@ -62,7 +66,8 @@ impl Phrase {
     /// Whether both say the same, perhaps about other nodes.
     pub(super) fn is_like(&self, other: &Self) -> bool {
         let mut pairs = self.words.iter().zip(&other.words);
-        self.singular == other.singular && pairs.all(|(one, other)| one.0 == NODES || one == other)
+        self.singular == other.singular
+            && pairs.all(|((name, one), (_, other))| *name == NODES || one == other)
     }
 
     /// Adds the nodes of a phrase that is like this one.

@@ -115,7 +115,7 @@ impl Inquiry<'_, '_> {
         let Some(&(dropped, _)) = drops.first() else { return self.end_chain(2) };
         let copies = past.copies(write, read.ended);
         let replicas = written.account.ballots.iter().map(|it| it.owner);
-        for replica in replicas.filter(|it| copies.iter().all(|(_, node, _)| node != it)) {
+        for replica in replicas.filter(|it| copies.iter().all(|copy| copy.node != *it)) {
             self.undelivered(replica, dropped, write, written, false);
         }
         let grace = past.config_at(dropped).modes.grace;
@@ -139,7 +139,7 @@ impl Inquiry<'_, '_> {
     pub fn spread(&mut self, read: &Course, stamps: &[Stamp], since: Instant) {
         let (readers, value) = (read.reading().voters(), found(read.answer));
         for (at, nodes, note) in
-            self.past.notes([since, read.began]).filter(|it| readers.contains(&it.1))
+            self.past.notes([since, read.began]).filter(|(_, node, _)| readers.contains(node))
         {
             let Note::Applied { stamp, cause, .. } = note else { continue };
             let value = value.clone();

@@ -15,14 +15,9 @@ const LONGEST_ITEM: usize = 60;
 impl Explanation {
     /// Returns it as English text, and makes its replays for that. Causes are quoted as they are typed.
     pub fn report(&self, history: &History) -> String {
-        let table = history.world().table(
-            &self
-                .sent
-                .key
-                .table()
-                .as_index()
-                .map_or_else(|| self.sent.key.table().clone(), |it| it.0),
-        );
+        let source = self.sent.key.table();
+        let table =
+            history.world().table(&source.as_index().map_or(source.clone(), |(table, _)| table));
         let words = |phrase: &Phrase| worded(phrase, table);
         let mut text = format!("{} {}: {}\n", self.request, self.sent, words(&self.question));
         for (step, number) in self.steps.iter().zip(1..) {
@@ -61,7 +56,7 @@ fn worded(phrase: &Phrase, table: Option<&TableSchema>) -> String {
     let mut pieces = phrase.english().split(['{', '}']);
     let mut text = pieces.next().unwrap_or_default().to_owned();
     while let (Some(name), Some(after)) = (pieces.next(), pieces.next()) {
-        text.extend(phrase.words.iter().find(|it| it.0 == name).map(|it| word(&it.1, table)));
+        text.extend(phrase.word(name).map(|it| word(it, table)));
         text += after;
     }
     text

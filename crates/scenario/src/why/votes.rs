@@ -9,7 +9,7 @@ use super::phrase::{Phrase, phrase};
 use crate::account::{Arrow, Instant, Quorum, Setting};
 use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::{Failure, FailureCause, MessageKind, Note, QuorumMode, Vote};
-use ringscope_engine::sim::{Event, EventKind};
+use ringscope_engine::sim::EventKind;
 
 /// Why a vote has not counted.
 pub(super) struct Obstacle {
@@ -169,10 +169,15 @@ impl Inquiry<'_, '_> {
             [question, reply].into_iter().flat_map(|it| it.delayed_by.iter().chain(&it.stopped_by)),
         );
         causes.extend(slow_disk(course, nodes, [arrived, reply.sent]));
-        let waited = |it: &&&Event| matches!(it.kind, EventKind::Served { node, waited, took, .. } if node == nodes && 2 * (waited + took).0 > course.took().0);
-        causes.extend(
-            course.events.iter().find(waited).into_iter().flat_map(|_| past.load(nodes, arrived)),
-        );
+        let was_mostly_queued = course.events.iter().any(|it| match it.kind {
+            EventKind::Served { node, waited, took, .. } if node == nodes => {
+                2 * (waited + took).0 > course.took().0
+            }
+            _ => false,
+        });
+        if was_mostly_queued {
+            causes.extend(past.load(nodes, arrived));
+        }
         let gave_up = course.notes().find(|(.., note)| matches!(note, Note::Missed { .. }));
         let deadline = gave_up.map_or(course.ended, |(at, ..)| at);
         if mishap.is_none() && reply.delivered() <= Some(deadline) && causes.is_empty() {

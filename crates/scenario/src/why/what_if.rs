@@ -48,10 +48,9 @@ impl Inquiry<'_, '_> {
             self.ideas.iter().filter_map(|it| self.with(&rows, it)).collect();
         changed.dedup();
         let faults = rows.faults(&self.blamed());
-        let singly =
-            faults.iter().filter_map(|(title, numbers)| rows.without(title.clone(), numbers));
+        let singly = faults.iter().filter_map(|it| rows.without(it.title.clone(), &it.commands));
         let singly = singly.take(if changed.is_empty() { ROWS } else { FAULT_ROWS });
-        let all = Vec::from_iter(faults.iter().flat_map(|(_, numbers)| numbers.iter().copied()));
+        let all = Vec::from_iter(faults.iter().flat_map(|it| it.commands.iter().copied()));
         let together = rows.without(phrase!("None of these faults had happened"), &all);
         let together =
             together.filter(|_| faults.len() > 1).map(|it| WhatIf { is_last_resort: true, ..it });
@@ -76,6 +75,7 @@ impl Inquiry<'_, '_> {
             ("quorum", "strict") => phrase!("The quorum were strict"),
             ("quorum", _) => phrase!("The quorum were sloppy"),
             ("handoff", _) => phrase!("Hinted handoff were on"),
+            ("lease", _) => phrase!("Leaders had leases"),
             ("grace", _) => phrase!("Tombstones waited for every replica"),
             (_, "hlc") => phrase!("Timestamps came from hybrid clocks"),
             _ => phrase!("Timestamps came from a quorum"),
@@ -96,6 +96,12 @@ impl Inquiry<'_, '_> {
         }
         all
     }
+}
+
+/// The commands that one row leaves out, by their numbers.
+struct Omission {
+    title: Phrase,
+    commands: Vec<usize>,
 }
 
 /// Makes the rows for one request.
@@ -130,16 +136,15 @@ impl Rows<'_> {
         Some(WhatIf { title, is_last_resort: false, rerun, goal: self.goal.clone() })
     }
 
-    /// Returns the title of each row without a fault, and the numbers of its commands. Commands with the
-    /// same title, such as two settings of one clock, are left out together.
-    fn faults(&self, faults: &[&GivenCommand]) -> Vec<(Phrase, Vec<usize>)> {
-        let mut groups: Vec<(Phrase, Vec<usize>)> = Vec::new();
+    /// Commands with the same title, such as two settings of one clock, are left out together.
+    fn faults(&self, faults: &[&GivenCommand]) -> Vec<Omission> {
+        let mut groups: Vec<Omission> = Vec::new();
         for (number, title) in
             faults.iter().filter_map(|it| number_of(self.branch, it).zip(undone(&it.command)))
         {
-            match groups.iter_mut().find(|it| it.0 == title) {
-                Some((_, numbers)) => numbers.push(number),
-                None => groups.push((title, vec![number])),
+            match groups.iter_mut().find(|it| it.title == title) {
+                Some(group) => group.commands.push(number),
+                None => groups.push(Omission { title, commands: vec![number] }),
             }
         }
         groups

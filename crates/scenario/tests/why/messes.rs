@@ -130,7 +130,11 @@ fn without_leases_no_clock_is_blamed() {
         run 2s
         put Seats 12A '{"name":"Bob"}' via=C
         get Seats 12A consistent=true via=B"#;
-    check(script, &["lease=off", "split B"], &["Without a lease"]);
+    check(
+        script,
+        &["lease=off", "split B"],
+        &["Without a lease", "Leaders had leases: the request fails"],
+    );
 }
 
 #[test]
@@ -354,4 +358,30 @@ fn an_explanation_ends_at_a_snapshot() {
         restore s
         get T k via=C"#;
     check(script, &[], &["The explanation ends at that snapshot"]);
+}
+
+#[test]
+fn a_replica_that_has_not_heard_of_a_change_of_the_ring_costs_time() {
+    let script = r#"cluster nodes=6 seed=100739 network=wan zones=3 vnodes=2 r=1 w=1 handoff=off collection=grace grace=2s anti_entropy=2s
+        table T id
+        put T k '{}'
+        run 1s
+        remove C
+        set r=1 w=3
+        client2: put T j '{}' if=absent"#;
+    check(script, &["remove C", "w=3"], &["The ring was changing."]);
+}
+
+#[test]
+fn an_item_that_was_only_deleted_in_another_region_is_not_found() {
+    let script =
+        "cluster; table T id; replicate T us-east-1 eu-west-1; delete T k; eu-west-1: get T k";
+    check(script, &[], &["only deletes had succeeded"]);
+}
+
+#[test]
+fn a_wipe_is_not_blamed_for_an_item_that_was_deleted_before_a_snapshot() {
+    let script = "cluster nodes=3 r=3; table T id; delete T k; run 10ms; snapshot s; restore s
+        wipe B; restart B; run 3s; get T k";
+    check(script, &[], &["from before the snapshot"]);
 }

@@ -7,7 +7,7 @@ use super::state::{Leader, Replica, Role};
 use crate::base::{Duration, Mutation, VirtualTime, invariant, mutated};
 use crate::leader::context::{Before, Context};
 use crate::leader::message::{Message, Peer};
-use crate::partition::{Content, LogPosition, News, Seat};
+use crate::partition::{Content, LogPosition, News, Seat, StepDown};
 
 /// Heartbeats of silence, after which a leader counts as failed.
 const SILENCE: u64 = 2;
@@ -86,7 +86,7 @@ impl Replica {
     }
 
     pub(super) fn enter_term(&mut self, term: u64, vote: Option<Seat>, cx: &mut Context<'_>) {
-        self.step_down(cx);
+        self.step_down(StepDown::HigherTerm, cx);
         self.memory.matched = 0;
         self.memory.early.clear();
         self.set_vote(term, vote, cx);
@@ -104,9 +104,9 @@ impl Replica {
     }
 
     /// Becomes a follower that knows no leader.
-    pub(super) fn step_down(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn step_down(&mut self, why: StepDown, cx: &mut Context<'_>) {
         if self.leads() {
-            cx.note(self.id, News::StepsDown { term: self.term });
+            cx.note(self.id, News::StepsDown { term: self.term, why: Some(why) });
             self.give_up_calls(true, cx);
             self.memory.heard = cx.now();
         }

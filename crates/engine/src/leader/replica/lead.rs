@@ -6,7 +6,7 @@ use super::state::{Progress, Replica, Role};
 use crate::base::{RequestId, VirtualTime, invariant};
 use crate::leader::context::{Before, Context};
 use crate::leader::message::{Ack, Append, Peer};
-use crate::partition::{Content, LogEntry, LogPosition, News, Seat};
+use crate::partition::{Content, LogEntry, LogPosition, News, Seat, StepDown};
 use crate::protocol::{Note, Vote};
 
 /// Heartbeats without a majority's response, after which a leader steps down. Followers that still hear
@@ -176,7 +176,7 @@ impl Replica {
         }
         let contact: VirtualTime = leader.reached(|replica| replica.heard);
         if now.since(contact) > cx.heartbeats(ISOLATED) {
-            return self.step_down(cx);
+            return self.step_down(StepDown::NoMajority, cx);
         }
         // A replica that joins or leaves may be a voter by its own log. Without heartbeats, it would depose
         // every leader.

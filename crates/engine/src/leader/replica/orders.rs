@@ -12,7 +12,7 @@
 use super::state::{Progress, Replica, Role};
 use crate::leader::context::Context;
 use crate::leader::message::Peer;
-use crate::partition::{Content, News, Seat, SplitCause};
+use crate::partition::{Content, News, Seat, SplitCause, StepDown};
 
 /// Heartbeats for which a leader holds requests while it looks for a successor.
 const HANDOVER: u64 = 2;
@@ -86,7 +86,7 @@ impl Replica {
             && leader.voters().any(|it| it.seat == follower && it.matched == last)
         {
             cx.note(self.id, News::HandsOver { to: follower.node });
-            self.step_down(cx);
+            self.step_down(StepDown::Handover, cx);
             self.send(follower, Peer::TakeOver, cx);
         }
     }

@@ -66,11 +66,12 @@ impl World {
             Note::Partition { news: News::Votes { .. } | News::Serves { .. }, .. } => clock(),
             Note::Partition { news: News::HandsOver { .. }, .. } => vec![Source::Handover(node)],
             Note::Voted { replica, vote: Vote::Rebuilding, .. } => vec![Source::Wipe(*replica)],
-            Note::Streams { .. } | Note::Reruns { .. } | Note::InBothLists { .. } => {
-                Vec::from_iter(
-                    self.lists.topology().underway.iter().map(|it| Source::Change(it.id)),
-                )
-            }
+            Note::Follows { .. }
+            | Note::Streams { .. }
+            | Note::Reruns { .. }
+            | Note::InBothLists { .. } => Vec::from_iter(
+                self.lists.topology().underway.iter().map(|it| Source::Change(it.id)),
+            ),
             _ => Vec::new(),
         }
     }

@@ -100,7 +100,7 @@ fn mean_latency_us<'a>(events: impl Iterator<Item = &'a Event>) -> Option<u64> {
 
 /// The share of the requests that have succeeded, of those that ended in the last second, in percent.
 fn recent_success(history: &History) -> Option<u64> {
-    let (slot, _) = history.metrics().activity().of_late(history.world().now());
+    let slot = history.metrics().activity().of_late(history.world().now()).counts;
     (100 * slot.latency.total()).checked_div(slot.latency.total() + u64::from(slot.failed))
 }
 
@@ -111,7 +111,7 @@ fn highest_load(history: &History) -> Option<u64> {
     let points = history.metrics().activity().minute(history.world().now());
     let served = |node: &NodeId| {
         let counts =
-            points.iter().rev().take(POINTS).filter_map(|it| it.0.served.get(node.index()));
+            points.iter().rev().take(POINTS).filter_map(|it| it.counts.served.get(node.index()));
         u64::from(counts.sum::<u32>())
     };
     let served: Vec<u64> =

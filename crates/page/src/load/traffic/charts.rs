@@ -11,7 +11,7 @@ use crate::text;
 use crate::text::counts::{self, grouped};
 use ringscope_engine::base::{Duration, VirtualTime};
 use ringscope_engine::protocol::FailureCause;
-use ringscope_engine::travel::{Activity, Percentile, Slot};
+use ringscope_engine::travel::{Activity, Measured, Percentile};
 
 const SECOND: u64 = 1_000_000;
 /// The axis has this length at first, and then grows to a minute.
@@ -45,7 +45,7 @@ struct Sample {
 }
 
 impl Sample {
-    fn of(at: VirtualTime, (slot, span): &(Slot, Duration)) -> Self {
+    fn of(at: VirtualTime, Measured { counts: slot, span }: &Measured) -> Self {
         let [p50, p99] = [500, 990].map(|it| slot.permille(it));
         Self {
             at,
@@ -77,7 +77,7 @@ impl Charts {
         let (world, activity) = (session.world(), session.history().metrics().activity());
         let (now, slot) = (world.now(), Activity::SLOT.0);
         let points = activity.minute(now);
-        let was_busy = activity.has_begun() && points.iter().any(|it| it.0.asked > 0);
+        let was_busy = activity.has_begun() && points.iter().any(|it| it.counts.asked > 0);
         let first = (now.0 / slot + 1).saturating_sub(points.len() as u64);
         let end = |number: u64| VirtualTime((number + 1) * slot).min(now);
         let samples =

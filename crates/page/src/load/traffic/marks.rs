@@ -35,8 +35,8 @@ pub(super) fn since(session: &PageSession, from: VirtualTime) -> Vec<Mark> {
                 None
             }
             Command::Pause(node) => {
-                let end = pause_ends.iter().rfind(|it| it.0 == node);
-                Some(end.map_or(session.world().now(), |it| it.1).since(at))
+                let end = pause_ends.iter().rfind(|(paused, _)| *paused == node);
+                Some(end.map_or(session.world().now(), |(_, end)| *end).since(at))
             }
             _ => command.workload().filter(|it| it.is_short()).and_then(|it| it.span),
         };

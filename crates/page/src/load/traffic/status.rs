@@ -18,8 +18,8 @@ pub fn of(session: &PageSession) -> Status {
         let detail = text!("The nodes still work off their queues.");
         return Status::new(Tone::Plain, text!("Traffic has stopped"), detail);
     }
-    let slot = metrics.activity().of_late(world.now()).0;
-    let running = Vec::from_iter(queues(world).filter(|it| is_running(world, it.0)));
+    let slot = metrics.activity().of_late(world.now()).counts;
+    let running = Vec::from_iter(queues(world).filter(|(node, _)| is_running(world, *node)));
     let overload = Overload::of(world, metrics);
     let (tone, title) = result(&slot, overload.is_some(), world);
     let detail = balancer::latest_move(session)
@@ -50,9 +50,10 @@ fn result(slot: &Slot, has_overload: bool, world: &World) -> (Tone, String) {
 }
 
 fn without_overload(world: &World, slot: &Slot, running: &[(NodeId, QueueStatus)]) -> String {
-    let absent = Vec::from_iter(queues(world).map(|it| it.0).filter(|it| !is_running(world, *it)));
-    let cause = slot.failed_attempts.iter().max_by_key(|it| it.1).map(|it| it.0);
-    let busiest = running.iter().max_by_key(|it| it.1.busy_percent);
+    let absent =
+        Vec::from_iter(queues(world).map(|(node, _)| node).filter(|it| !is_running(world, *it)));
+    let cause = slot.failed_attempts.iter().max_by_key(|(_, count)| *count).map(|(cause, _)| cause);
+    let busiest = running.iter().max_by_key(|(_, queue)| queue.busy_percent);
     match (cause, busiest) {
         (Some(FailureCause::Throttled), _) => text!("The table is throttled.").into(),
         (Some(FailureCause::Overloaded), _) => text!("A full queue has refused requests.").into(),
@@ -65,7 +66,7 @@ fn without_overload(world: &World, slot: &Slot, running: &[(NodeId, QueueStatus)
         (Some(FailureCause::Timeout), _) => text!("Some responses have come too late.").into(),
         (_, Some((node, queue))) => {
             let capacity = grouped(queue.capacity as usize);
-            let why = match running.iter().all(|it| it.1.capacity == queue.capacity) {
+            let why = match running.iter().all(|(_, other)| other.capacity == queue.capacity) {
                 true => text!("Each node has a capacity of {capacity} operations/s.", capacity),
                 false => text!("{node} has a capacity of {capacity} operations/s.", node, capacity),
             };

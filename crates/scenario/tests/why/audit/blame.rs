@@ -88,7 +88,7 @@ fn touches(command: &Command, Entry { event, state }: &Entry) -> bool {
         }
         Command::ChangeTopology(OperatorRequest::Change(
             Change::Remove { node } | Change::Replace { node, .. } | Change::Add { node, .. },
-        )) => is_turned_away(node),
+        )) => is_turned_away(node) || kind.message_kind() == Some(MessageKind::Behind),
         Command::Pause(node) => {
             is_to(node)
                 && (matches!(

@@ -15,12 +15,8 @@ use ringscope_scenario::why::{Phrase, Step, Word};
 pub struct Said<'a>(pub &'a Phrase);
 
 impl Said<'_> {
-    fn word(&self, name: &str) -> Option<&Word> {
-        self.0.words.iter().find(|it| it.0 == name).map(|it| &it.1)
-    }
-
     pub fn nodes(&self, name: &str) -> &[NodeId] {
-        if let Some(Word::Nodes(nodes)) = self.word(name) { nodes } else { &[] }
+        if let Some(Word::Nodes(nodes)) = self.0.word(name) { nodes } else { &[] }
     }
 
     pub fn node(&self, name: &str) -> NodeId {
@@ -28,17 +24,17 @@ impl Said<'_> {
     }
 
     pub fn number(&self, name: &str) -> u8 {
-        let Some(Word::Text(text)) = self.word(name) else { panic!("{name} in {:?}", self.0) };
+        let Some(Word::Text(text)) = self.0.word(name) else { panic!("{name} in {:?}", self.0) };
         text.parse().unwrap()
     }
 
     pub fn span_us(&self, name: &str) -> u64 {
-        let Some(Word::Span(span)) = self.word(name) else { panic!("{name} in {:?}", self.0) };
+        let Some(Word::Span(span)) = self.0.word(name) else { panic!("{name} in {:?}", self.0) };
         span.0
     }
 
     pub fn values(&self, name: &str) -> Vec<Value> {
-        let Some(Word::Content(all)) = self.word(name) else { return Vec::new() };
+        let Some(Word::Content(all)) = self.0.word(name) else { return Vec::new() };
         all.iter().map(|it| value_of(it.as_deref())).collect()
     }
 
@@ -52,8 +48,8 @@ pub fn found(answer: &Answer) -> Vec<Value> {
     let items: Vec<_> = match answer {
         Answer::Read { item, .. } | Answer::ConditionFailed { item, .. } => item.iter().collect(),
         Answer::Changed { before, .. } => before.iter().collect(),
-        Answer::Siblings { items, .. } => items.iter().map(|it| &it.1).collect(),
-        Answer::Page(page) => page.items.iter().map(|it| &it.1).collect(),
+        Answer::Siblings { items, .. } => items.iter().map(|(_, item)| item).collect(),
+        Answer::Page(page) => page.items.iter().map(|(_, item)| item).collect(),
         _ => Vec::new(),
     };
     items.into_iter().map(|it| value_of(Some(it))).collect()
@@ -254,8 +250,8 @@ impl Case<'_> {
         let is_vote = is("The vote of {nodes}") || is("The votes of {nodes}");
         let has_worked = |node| self.chain.iter().any(|it| is_at(&it.event.kind, node));
         let suspects = |by: NodeId, node: NodeId| {
-            self.record.notes().any(|it| {
-                it.0 == by && matches!(*it.1, Note::Suspects { peer, .. } if peer == node)
+            self.record.notes().any(|(at, note)| {
+                at == by && matches!(*note, Note::Suspects { peer, .. } if peer == node)
             })
         };
         let at = |name| Address::from(said.node(name));
@@ -279,6 +275,9 @@ impl Case<'_> {
             }),
             () if is("No vote came from") => said.each(|node| self.requests().any(|it| !self.has_voted(it, node) || it.has_failed())),
             () if is("The queue") || is("The request waited too long") => said.each(in_queue),
+            () if is("The ring was changing. {nodes} did not") => said.each(|node| {
+                has!(self, EventKind::Sent { from, kind: MessageKind::Behind, .. } if *from == node.into())
+            }),
             () if is("The request reached {nodes}, but") => said.each(has_worked),
             () if is("The write had reached {nodes}, but was not on") => said.each(has_worked),
             () if is("The read waited on {nodes} until") => said.each(|node| {
@@ -335,12 +334,12 @@ impl Case<'_> {
     ) -> Option<bool> {
         let (config, stamps) = (&self.request.state.config, self.stamps());
         let has_stored = |node, by: &dyn Fn(Cause) -> bool| {
-            self.record.notes().any(|it| match *it.1 {
+            self.record.notes().any(|(at, note)| match *note {
                 Note::Applied { stamp, cause, .. } => {
-                    it.0 == node && stamps.contains(&stamp) && by(cause)
+                    at == node && stamps.contains(&stamp) && by(cause)
                 }
                 Note::KeepsHint { stamp, .. } | Note::Accepted { stamp, .. } => {
-                    it.0 == node && stamps.contains(&stamp) && by(Cause::Write)
+                    at == node && stamps.contains(&stamp) && by(Cause::Write)
                 }
                 _ => false,
             })
@@ -360,10 +359,10 @@ impl Case<'_> {
             ("Anti-entropy copied", Cause::AntiEntropy),
             ("A change of the ring copied", Cause::Stream),
         ];
-        if let Some((_, cause)) = copied.iter().find(|it| is(it.0)) {
+        if let Some((_, cause)) = copied.iter().find(|(words, _)| is(words)) {
             return Some(said.each(|node| {
-                self.record.notes().any(|it| {
-                    it.0 == node && matches!(it.1, Note::Applied { cause: by, .. } if by == cause)
+                self.record.notes().any(|(at, note)| {
+                    at == node && matches!(note, Note::Applied { cause: by, .. } if by == cause)
                 })
             }));
         }
@@ -372,7 +371,7 @@ impl Case<'_> {
                 said.each(|node| has_stored(node, &|_| true) && has_lost_disk(node))
             }
             () if is("No node has that write any more") => {
-                let mut copies = self.world.stored().flat_map(|it| it.2.versions());
+                let mut copies = self.world.stored().flat_map(|(.., held)| held.versions());
                 let writes = Vec::from_iter(self.requests().filter_map(Request::acknowledged));
                 self.request.sent.action.is_write() || copies.all(|it| !writes.contains(&it.stamp)) || writes.len() > 1
             }
@@ -386,7 +385,7 @@ impl Case<'_> {
                 })
             }),
             () if is("{nodes} became a replica") => said.each(|node| {
-                self.record.notes().any(|it| it.0 == node && matches!(it.1, Note::Streams { .. }))
+                self.record.notes().any(|(at, note)| at == node && matches!(note, Note::Streams { .. }))
             }),
             () if is("The hint") && has("stored, but not delivered") => said.each(has_hint),
             () if is("The hint") && has("had not reached") => said.each(|node| {
@@ -404,7 +403,7 @@ impl Case<'_> {
             () if is("Anti-entropy runs every") => config.modes.anti_entropy.0.is_some_and(|it| it.0 == said.span_us("span")),
             () if is("Anti-entropy was off") => config.modes.anti_entropy.0.is_none(),
             () if is("After the grace period") => said.each(|node| {
-                self.record.notes().any(|it| it.0 == node && matches!(it.1, Note::GraceEnded { .. }))
+                self.record.notes().any(|(at, note)| at == node && matches!(note, Note::GraceEnded { .. }))
             }),
             () if is("The update of its index entry") => self.request.sent.key.is_entry(),
             () if is("Replication between the regions read an older") => self.requests().any(|it| {
@@ -413,12 +412,9 @@ impl Case<'_> {
             () if is("That write had not arrived in the region") || is("Replication between") => {
                 self.script.contains("replicate")
             }
-            () if is("The news of its success") => {
-                self.has_leaders() || has!(self, EventKind::Noted { note: Note::Prepares { .. }, .. })
-            }
-            () if is("A round of consensus wrote the older") => self.record.notes().any(|it| {
-                it.0 == said.node("node")
-                    && matches!(it.1, Note::Proposes { found: Some(_), .. } | Note::ProposesAgain { .. })
+            () if is("A round of consensus wrote the older") => self.record.notes().any(|(node, note)| {
+                node == said.node("node")
+                    && matches!(note, Note::Proposes { found: Some(_), .. } | Note::ProposesAgain { .. })
             }),
             () if has("efore the snapshot") || is("The cluster was restored") => self.script.contains("restore"),
             () => return None,
@@ -497,14 +493,18 @@ impl Case<'_> {
                 self.record.writes(key).any(|it| values.iter().all(|value| it.may_write(value)))
             }
             () if is("A replica acknowledges a write even") => true,
-            () if is("A clock shows no time before") => {
+            () if is("A clock that is set back") => {
                 self.stamps().iter().any(|it| it.time.clock_us() == 0)
             }
             () if is("The time in its attribute") => {
                 self.record.writes(key).any(|it| format!("{:?}", it.sent).contains("until"))
             }
             () if is("No write of this item had succeeded") => !any_acknowledged(),
-            () if is("No write of this item is known") => true,
+            () if is("Of the writes of this item, only deletes") => {
+                let mut writes = self.record.writes(key);
+                any_acknowledged()
+                    && writes.all(|it| it.may_write(&None) || !it.is_acknowledged_before(own.began))
+            }
             () => return None,
         })
     }
@@ -532,10 +532,23 @@ impl Case<'_> {
                 has_news(&|it| matches!(it, News::Serves { .. }))
             }
             () if has("stood for election") => has_news(&|it| matches!(it, News::Stands { .. })),
-            () if has("had stopped leading") => {
+            () if has("no longer heard from a majority") => {
+                let is_its = |it: &Entry| {
+                    ends(&it.event.kind).is_some_and(|it| it.contains(&said.node("node").into()))
+                };
                 has_news(&|it| matches!(it, News::StepsDown { .. }))
+                    && self.record.entries.iter().any(|it| is_its(it) && is_disturbed(it))
             }
-            () if has("was handing the leadership") => {
+            () if has("another node had begun an election") => {
+                let has_stood = |after: u64| {
+                    self.record.notes().any(|(node, note)| {
+                    node != said.node("node")
+                        && matches!(note, Note::Partition { news: News::Stands { term }, .. } if *term > after)
+                })
+                };
+                has_news(&|it| matches!(it, News::StepsDown { term, .. } if has_stood(*term)))
+            }
+            () if has("so that another node could take over") => {
                 has_news(&|it| matches!(it, News::HandsOver { .. }))
             }
             () if is("The request waited {took} until the leader") => {
@@ -647,12 +660,6 @@ impl Case<'_> {
                 let is_right = said.number("sum") <= r + w.max(config.w) && r + w > n;
                 is_sound && is_local && !is_page && is_right
             }
-            () if english.contains("no other write has come in between") => {
-                let has_plain =
-                    self.record.writes(&own.sent.key).any(|it| !it.sent.action.depends_on_found());
-                !has_plain
-                    || !self.script.contains("sloppy") && config.w + config.w.max(n / 2 + 1) > n
-            }
             () if english.starts_with("This quorum needs the votes of all") => {
                 said.number("n") == n && self.has_needed(n)
             }
@@ -661,9 +668,6 @@ impl Case<'_> {
                     && said.number("needed") + said.number("spare") == said.number("n")
             }
             () if english.starts_with("A lease is only safe") => !self.script.contains("lease=off"),
-            () if english.starts_with("A condition is checked against the latest") => {
-                !self.record.is_surely_old(own, &own.sent.key)
-            }
             () => true,
         }
     }

@@ -60,8 +60,8 @@ fn blamed(step: &Step) -> impl Iterator<Item = (&Command, Option<EventSeq>)> {
 /// Returns the nodes that a step names, and its place.
 fn nodes_of(step: &Step) -> Vec<NodeId> {
     let words = step.sentences.iter().flat_map(|it| &it.words);
-    let named =
-        words.filter_map(|it| if let Word::Nodes(nodes) = &it.1 { Some(nodes) } else { None });
+    let named = words
+        .filter_map(|(_, word)| if let Word::Nodes(nodes) = word { Some(nodes) } else { None });
     let place = if let Address::Node(node) = step.place { Some(node) } else { None };
     named.flatten().copied().chain(place).collect()
 }
@@ -107,7 +107,8 @@ impl Case<'_> {
                 }
             }
             let first = step.sentences[0].english();
-            for (command, _) in blamed(step).filter(|it| !self.has_touched(it.0, step)) {
+            for (command, _) in blamed(step).filter(|(command, _)| !self.has_touched(command, step))
+            {
                 let text = command.to_string();
                 all.push(format!("untouched by {}: {first}", text.split(' ').next().unwrap()));
             }

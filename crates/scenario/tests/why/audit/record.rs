@@ -185,7 +185,7 @@ impl Record {
         let is_it = |other: &ItemKey| other.key() == key.key();
         match (read.answer.as_ref()?, &read.sent.action) {
             (Answer::Page(page), Action::Page(asked)) if !read.sent.key.is_entry() => {
-                let item = page.items.iter().find(|it| is_it(&it.0)).map(|it| &*it.1);
+                let item = page.items.iter().find(|(key, _)| is_it(key)).map(|(_, item)| &**item);
                 let is_covered = page.last.is_none() && (asked.is_scan() || is_it(&read.sent.key));
                 (item.is_some() || is_covered).then(|| value_of(item))
             }

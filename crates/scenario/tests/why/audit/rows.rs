@@ -26,11 +26,12 @@ const LEFT_OUT: [(&str, &str); 11] = [
     ("no such rule", ""),
     ("None of these faults", ""),
 ];
-const SETTINGS: [(&str, &str); 6] = [
+const SETTINGS: [(&str, &str); 7] = [
     ("were strict", "set quorum=strict"),
     ("were sloppy", "set quorum=sloppy"),
     ("handoff were on", "set handoff=on"),
     ("Tombstones waited", "set collection=on"),
+    ("had leases", "set lease=2s"),
     ("hybrid clocks", "set timestamps=hlc"),
     ("from a quorum", "set timestamps=quorum"),
 ];
@@ -70,7 +71,7 @@ impl Case<'_> {
         let own = self.line_of(self.request.id)?;
         let edit =
             |at: usize, name, value: u8| (at, with_option(&self.lines[at].text, name, value));
-        if let Some((_, setting)) = SETTINGS.iter().find(|it| english.contains(it.0)) {
+        if let Some((_, setting)) = SETTINGS.iter().find(|(words, _)| english.contains(words)) {
             let first = self.line_of(*self.explanation.requests.iter().min()?)?;
             return Some(vec![(first, format!("{setting};{}", self.lines[first].text))]);
         }
@@ -86,7 +87,7 @@ impl Case<'_> {
                 w.map(|at| edit(at, "w", said.number("w"))).into_iter().chain(r).collect(),
             );
         }
-        let (_, verb) = LEFT_OUT.iter().find(|it| english.contains(it.0))?;
+        let (_, verb) = LEFT_OUT.iter().find(|(words, _)| english.contains(words))?;
         let nodes = ["node", "side", "one", "other"].map(|it| said.nodes(it)).concat();
         let is_it = |command: &Command| {
             let text = command.to_string();
@@ -113,7 +114,8 @@ impl Case<'_> {
                 && text.starts_with(verb)
                 && named.eq(nodes.iter().map(|it| it.to_string()))
         };
-        let faults = self.explanation.steps.iter().flat_map(blamed).filter(|it| is_it(it.0));
+        let faults =
+            self.explanation.steps.iter().flat_map(blamed).filter(|(command, _)| is_it(command));
         let edit = |(command, event)| {
             let at = self
                 .lines
@@ -127,7 +129,7 @@ impl Case<'_> {
     /// Returns whether a row says what the edited script gives. `None` if there is no such script.
     pub fn agrees(&self, row: &WhatIf, outcome: &Phrase) -> Option<bool> {
         let edits = self.edits(&row.title)?;
-        let first = edits.iter().map(|it| it.0).min()?;
+        let first = edits.iter().map(|(line, _)| *line).min()?;
         // These lines depend on earlier responses, or wait for more than one request.
         let is_fixed = |it: &Line| {
             !["call", "context=", "restore", "in ", "snapshot"]
@@ -149,14 +151,16 @@ impl Case<'_> {
             }
             let history = session.history_mut().unwrap();
             if std::mem::replace(&mut before, line.moment) != line.moment {
-                history.run_until(line.moment.0);
+                let (time, _) = line.moment;
+                history.run_until(time);
             }
             let has_ended =
                 write.is_some_and(|it| it.ended.is_some_and(|it| it < self.request.began));
             if at == own && has_ended {
                 history.run_while(|world| written.is_some_and(|it| world.awaits(it)));
             }
-            let text = edits.iter().find(|it| it.0 == at).map_or(&line.text, |it| &it.1);
+            let text =
+                edits.iter().find(|(number, _)| *number == at).map_or(&line.text, |(_, text)| text);
             let is_request = ["put", "get", "delete", "update", "query", "scan"]
                 .iter()
                 .any(|it| text.contains(&format!("{it} T")));

@@ -160,7 +160,7 @@ fn p99_does_not_fall_when_requests_time_out() {
     let session = session_of(
         "cluster nodes=4 n=1 r=1 w=1 capacity=100\nworkload rate=150 reads=100 hot=92/0\nrun 20s",
     );
-    let slot = session.history().metrics().activity().of_late(session.world().now()).0;
+    let slot = session.history().metrics().activity().of_late(session.world().now()).counts;
     assert!(slot.latency.total() > 0 && slot.permille(990) == Some(Percentile::TimedOut));
     let chart = picture_of(Kind::Traffic, &session, [420.0, 400.0]).unwrap();
     assert_eq!(crate::views::tests::facts(&chart, "20 s")[3..], ["timed out"; 2]);
