@@ -31,6 +31,7 @@ pub use tabs::{Destination, Place, Tab};
 
 use crate::text;
 use crate::text::language;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use ringscope_engine::base::named;
 use run_options::RunOptions;
 
@@ -314,32 +315,19 @@ pub fn value_of(text: &str, wanted: &str) -> Option<String> {
 
 /// Encodes a value for a query. The slashes and colons of a URL stay readable.
 pub fn encoded(text: &str) -> String {
-    let byte = |byte: u8| match byte.is_ascii_alphanumeric() || b"-_.~/:".contains(&byte) {
-        true => char::from(byte).to_string(),
-        false => format!("%{byte:02X}"),
-    };
-    text.bytes().map(byte).collect()
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+        .remove(b'-')
+        .remove(b'_')
+        .remove(b'.')
+        .remove(b'~')
+        .remove(b'/')
+        .remove(b':');
+    utf8_percent_encode(text, ESCAPED).to_string()
 }
 
-/// Decodes percent encoding. Invalid sequences stay as they are.
+/// Decodes a value of a query. Invalid sequences stay as they are.
 fn decoded(text: &str) -> String {
-    let bytes = text.as_bytes();
-    let digit = |at: usize| bytes.get(at).and_then(|byte| (*byte as char).to_digit(16));
-    let mut plain = Vec::with_capacity(bytes.len());
-    let mut at = 0;
-    while at < bytes.len() {
-        match (bytes[at], digit(at + 1), digit(at + 2)) {
-            (b'%', Some(high), Some(low)) => {
-                plain.push((high * 16 + low) as u8);
-                at += 3;
-            }
-            (byte, ..) => {
-                plain.push(if byte == b'+' { b' ' } else { byte });
-                at += 1;
-            }
-        }
-    }
-    String::from_utf8_lossy(&plain).into_owned()
+    percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned()
 }
 
 /// Returns the name that a build gives code which is fetched on first use: `xtask/src/hosts/version.rs`.
