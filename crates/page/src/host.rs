@@ -1,8 +1,6 @@
-//! Messages to and from the page that embeds this one, as JSON. `src/ui/host` describes the protocol.
+//! Messages to the page that embeds this one. `src/ui/host` describes the protocol.
 
-use std::fmt::Display;
-
-use serde_json::Value;
+use serde::Serialize;
 
 use crate::session::transcript::Outcome;
 use crate::session::{PageSession, Response};
@@ -12,88 +10,79 @@ use ringscope_scenario::{self as scenario, Line};
 /// The version of the message format, in the field `ringscope` of every message.
 pub const VERSION: u32 = 1;
 
-/// Names of fields, and their values as JSON.
-type Fields<'a> = &'a [(&'a str, &'a dyn Display)];
-
-fn message(kind: &str, fields: Fields<'_>) -> String {
-    let mut text = format!("{{\"ringscope\":{VERSION},\"type\":\"{kind}\"");
-    for (name, value) in fields {
-        text += &format!(",\"{name}\":{value}");
-    }
-    text + "}"
+/// The sender adds [`VERSION`], and to an answer or a response the id of its question.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(tag = "type", rename_all = "lowercase")]
+pub enum Message {
+    /// The page can receive messages.
+    Ready { version: &'static str },
+    /// The height of the content, and that at which the page is still whole, in CSS pixels.
+    Resize { height: f64, least: f64 },
+    /// The reader pressed Page Up or Page Down.
+    Key { key: String },
+    State {
+        /// Virtual time in milliseconds.
+        now: f64,
+        playing: bool,
+        /// The number of open requests.
+        running: usize,
+        up: Vec<String>,
+        down: Vec<String>,
+        /// The last result in words.
+        answer: Option<String>,
+    },
+    /// A goal of a lesson was reached, or is no longer reached. Goals are numbered from 1.
+    Goal { lesson: String, goal: usize, goals: usize, reached: bool },
+    /// The result of a command.
+    Answer { outcome: CommandOutcome, text: String },
+    /// The response to a request of DynamoDB's API.
+    Response { status: u16, body: String },
 }
 
-fn quoted(text: &str) -> Value {
-    Value::from(text)
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum CommandOutcome {
+    Done,
+    Failed,
+    Refused,
 }
 
-/// The page is ready to receive messages.
-pub fn ready() -> String {
-    message("ready", &[("version", &quoted(env!("CARGO_PKG_VERSION")))])
-}
+impl Message {
+    pub const READY: Self = Self::Ready { version: env!("CARGO_PKG_VERSION") };
 
-/// The height of the content changed. `least` is the height at which the page is still whole. Both are in CSS pixels.
-pub fn resize(height: f64, least: f64) -> String {
-    message("resize", &[("height", &height), ("least", &least)])
-}
-
-/// The reader pressed Page Up or Page Down.
-pub fn key(name: &str) -> String {
-    message("key", &[("key", &quoted(name))])
-}
-
-/// The state of the cluster: virtual time in milliseconds, the nodes that are up and down, the
-/// number of open requests, and the last answer in words.
-pub fn state(session: &PageSession) -> String {
-    let world = session.world();
-    let (mut up, mut down) = (Vec::new(), Vec::new());
-    for (number, role) in (0..).zip(world.standings()) {
-        let node = NodeId(number);
-        if !role.is_over() {
-            let list = if world.is_up(node) { &mut up } else { &mut down };
-            list.push(Value::from(node.to_string()));
+    pub fn state(session: &PageSession) -> Self {
+        let world = session.world();
+        let (mut up, mut down) = (Vec::new(), Vec::new());
+        for (number, role) in (0..).zip(world.standings()) {
+            let node = NodeId(number);
+            if !role.is_over() {
+                let list = if world.is_up(node) { &mut up } else { &mut down };
+                list.push(node.to_string());
+            }
+        }
+        Self::State {
+            now: session.cursor_us().floor() / 1_000.0,
+            playing: session.playing,
+            running: world.outstanding_count(),
+            up,
+            down,
+            answer: session.stories().find(|it| it.answer.is_some()).map(|it| it.words()),
         }
     }
-    let answered = session.stories().find(|story| story.answer.is_some());
-    message(
-        "state",
-        &[
-            ("now", &(session.cursor_us().floor() / 1_000.0)),
-            ("playing", &session.playing),
-            ("running", &world.outstanding_count()),
-            ("up", &Value::from(up)),
-            ("down", &Value::from(down)),
-            ("answer", &answered.map_or(Value::Null, |story| quoted(&story.words()))),
-        ],
-    )
-}
 
-/// A goal of a lesson was reached, or is no longer reached. Goals are numbered from 1.
-pub fn goal(lesson: &str, goal: usize, goals: usize, reached: bool) -> String {
-    let fields: Fields<'_> =
-        &[("lesson", &quoted(lesson)), ("goal", &goal), ("goals", &goals), ("reached", &reached)];
-    message("goal", fields)
-}
+    pub fn answer(result: Result<Outcome>) -> Self {
+        let (outcome, text) = match result {
+            Ok(Outcome::Done(text)) => (CommandOutcome::Done, text),
+            Ok(Outcome::Failed(text)) => (CommandOutcome::Failed, text),
+            Ok(Outcome::Pending | Outcome::Happened(..)) => (CommandOutcome::Done, String::new()),
+            Err(error) => (CommandOutcome::Refused, error.message),
+        };
+        Self::Answer { outcome, text }
+    }
 
-/// The result of a command. The sender adds the command's id.
-pub fn answer(outcome: &Outcome) -> String {
-    let (word, text) = match outcome {
-        Outcome::Done(text) => ("done", text.as_str()),
-        Outcome::Failed(text) => ("failed", text.as_str()),
-        Outcome::Pending | Outcome::Happened(..) => ("done", ""),
-    };
-    message("answer", &[("outcome", &quoted(word)), ("text", &quoted(text))])
-}
-
-/// The response to an API request. The sender adds the request's id.
-pub fn response(response: &Response) -> String {
-    let Response { status, body } = response;
-    message("response", &[("status", status), ("body", &quoted(body))])
-}
-
-/// The command was refused.
-pub fn refusal(error: &Error) -> String {
-    message("answer", &[("outcome", &quoted("refused")), ("text", &quoted(&error.message))])
+    pub fn response(Response { status, body }: Response) -> Self {
+        Self::Response { status, body }
+    }
 }
 
 /// Checks whether the host page may run a command.
@@ -113,20 +102,21 @@ pub fn permit(line: &str) -> Result<()> {
 mod tests {
     use super::*;
     use crate::session::tests::session;
+    use serde_json::{Value, json};
 
-    fn read(text: &str) -> Value {
-        serde_json::from_str(text).expect("a message is JSON")
+    fn read(message: &Message) -> Value {
+        serde_json::to_value(message).unwrap()
     }
 
     #[test]
     fn the_state_message_describes_the_cluster() {
         let mut session = session();
-        assert_eq!(read(&state(&session))["answer"], Value::Null);
+        assert_eq!(read(&Message::state(&session))["answer"], Value::Null);
         session.act("crash B").unwrap();
         session.act_and_wait("put T k '{}'").unwrap();
         session.act("get T k").unwrap();
-        let state = read(&state(&session));
-        assert_eq!((&state["ringscope"], &state["type"]), (&1.into(), &"state".into()));
+        let state = read(&Message::state(&session));
+        assert_eq!(state["type"], "state");
         assert_eq!(state["up"], Value::from(vec!["A", "C", "D", "E"]));
         assert_eq!((&state["down"][0], &state["running"]), (&"B".into(), &1.into()));
         assert!(state["answer"].as_str().unwrap().starts_with("Write succeeded"), "{state}");
@@ -135,16 +125,12 @@ mod tests {
 
     #[test]
     fn commands_and_requests_are_answered() {
-        let answered = read(&answer(&Outcome::Failed("1 of 2 \"votes\"".to_owned())));
-        assert_eq!(
-            (&answered["outcome"], &answered["text"]),
-            (&"failed".into(), &"1 of 2 \"votes\"".into())
-        );
-        let answered = read(&response(&Response { status: 200, body: "{\"Count\":1}".to_owned() }));
-        assert_eq!(
-            (&answered["status"], &answered["body"]),
-            (&200.into(), &"{\"Count\":1}".into())
-        );
+        let failed = Message::answer(Ok(Outcome::Failed("1 of 2".to_owned())));
+        assert_eq!(read(&failed), json!({"type": "answer", "outcome": "failed", "text": "1 of 2"}));
+        let refused = Message::answer(Err(Error::refused("no")));
+        assert_eq!(read(&refused), json!({"type": "answer", "outcome": "refused", "text": "no"}));
+        let response = Message::response(Response { status: 200, body: "{}".to_owned() });
+        assert_eq!(read(&response), json!({"type": "response", "status": 200, "body": "{}"}));
     }
 
     #[test]
@@ -157,12 +143,5 @@ mod tests {
         {
             assert!(permit(line).is_err(), "{line}");
         }
-    }
-
-    #[test]
-    fn goals_name_their_lesson() {
-        let reported = read(&goal("05-stale-read", 1, 3, true));
-        assert_eq!((&reported["lesson"], &reported["goals"]), (&"05-stale-read".into(), &3.into()));
-        assert_eq!(reported["reached"], true);
     }
 }

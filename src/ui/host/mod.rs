@@ -33,7 +33,9 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo::events::EventListener;
-use js_sys::{JSON, Reflect};
+use js_sys::Reflect;
+use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{IntersectionObserver, KeyboardEvent, MessageEvent, Window};
 
@@ -42,9 +44,8 @@ use crate::ui::driver::{Clients, Feature, Handle};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use js_sys::{Array, Function};
-use ringscope_page::host as message;
+use ringscope_page::host::{Message, VERSION};
 use ringscope_page::lessons::GoalNews;
-use ringscope_page::session::Response;
 use wasm_bindgen::closure::Closure;
 
 pub use height::NEW_CONTENT;
@@ -62,7 +63,7 @@ pub struct Host {
     /// Whether a state message is already scheduled.
     is_due: Cell<bool>,
     /// The last state message sent.
-    state: RefCell<String>,
+    state: RefCell<Option<Message>>,
 }
 
 /// A message from the host page.
@@ -95,9 +96,9 @@ impl Host {
         leave_wheel_to_others();
         hand_on_clicker();
         if controls::is_embedded() {
-            height::watch(|height, least| post(&message::resize(height, least)));
+            height::watch(|height, least| post(&Message::Resize { height, least }));
         }
-        post(&message::ready());
+        post(&Message::READY);
         Some(host)
     }
 
@@ -111,10 +112,10 @@ impl Host {
 
     fn send_state(&self) {
         self.is_due.set(false);
-        let state = self.driver.ask(message::state);
-        if *self.state.borrow() != state {
+        let state = self.driver.ask(Message::state);
+        if self.state.borrow().as_ref() != Some(&state) {
             post(&state);
-            self.state.replace(state);
+            self.state.replace(Some(state));
         }
     }
 
@@ -130,7 +131,7 @@ impl Host {
         wasm_bindgen_futures::spawn_local(async move {
             match ANSWER.load().await {
                 Ok(answer) => answer(&driver, request),
-                Err(error) => request.refuse(&error),
+                Err(error) => request.refuse(error),
             }
         });
     }
@@ -145,28 +146,23 @@ pub struct HostRequest {
 }
 
 impl HostRequest {
-    fn refuse(self, error: &Error) {
+    fn refuse(self, error: Error) {
         let answer = match self.call {
-            HostCall::Command(_) => message::refusal(error),
-            HostCall::Request(..) => {
-                message::response(&Response { status: 0, body: error.message.clone() })
-            }
+            HostCall::Command(_) => Message::answer(Err(error)),
+            HostCall::Request(..) => Message::Response { status: 0, body: error.message },
         };
         reply(&self.window, &self.origin, &self.id, &answer);
     }
 
     fn answer(driver: &Handle, request: Self) {
         let Self { call, id, window, origin } = request;
-        let reply = move |answer: &str| reply(&window, &origin, &id, answer);
+        let reply = move |answer: Message| reply(&window, &origin, &id, &answer);
         match call {
             HostCall::Command(line) => {
-                Clients::of(driver).command(&line, move |outcome| match outcome {
-                    Ok(outcome) => reply(&message::answer(&outcome)),
-                    Err(error) => reply(&message::refusal(&error)),
-                })
+                Clients::of(driver).command(&line, move |outcome| reply(Message::answer(outcome)))
             }
             HostCall::Request(operation, body) => {
-                let respond = move |response| reply(&message::response(&response));
+                let respond = move |response| reply(Message::response(response));
                 Clients::of(driver).request(operation, body, respond);
             }
         }
@@ -175,12 +171,20 @@ impl HostRequest {
 
 /// Tells the host page, if there is one, about a goal. A course system may record it.
 pub fn report_goal(goal: &GoalNews) {
-    post(&message::goal(&goal.lesson, goal.goal, goal.goals, goal.is_reached));
+    let &GoalNews { ref lesson, goal, goals, is_reached } = goal;
+    post(&Message::Goal { lesson: lesson.clone(), goal, goals, reached: is_reached });
+}
+
+fn to_object(message: &Message) -> JsValue {
+    let object =
+        message.serialize(&Serializer::json_compatible()).expect("a message is plain data");
+    let _ = Reflect::set(&object, &"ringscope".into(), &VERSION.into());
+    object
 }
 
 /// Sends an answer to the origin of the question.
-fn reply(window: &Window, origin: &str, id: &JsValue, answer: &str) {
-    let Ok(answer) = JSON::parse(answer) else { return };
+fn reply(window: &Window, origin: &str, id: &JsValue, answer: &Message) {
+    let answer = to_object(answer);
     // Sandboxed frames and local files have the origin "null", which is not a valid target.
     let target = if origin == "null" { "*" } else { origin };
     let _ = Reflect::set(&answer, &"id".into(), id);
@@ -192,7 +196,7 @@ fn reply(window: &Window, origin: &str, id: &JsValue, answer: &str) {
 fn parse_call(data: &JsValue) -> Option<(JsValue, HostCall)> {
     let field = |name: &str| Reflect::get(data, &name.into()).ok();
     let text = |name: &str| field(name)?.as_string();
-    if field("ringscope")?.as_f64() != Some(f64::from(message::VERSION)) {
+    if field("ringscope")?.as_f64() != Some(f64::from(VERSION)) {
         return None;
     }
     let call = match text("type")?.as_str() {
@@ -204,9 +208,9 @@ fn parse_call(data: &JsValue) -> Option<(JsValue, HostCall)> {
 }
 
 /// Sends a message to the host page, whatever its origin.
-fn post(message: &str) {
-    if let (Some(parent), Ok(message)) = (platform::parent(), JSON::parse(message)) {
-        let _ = parent.post_message(&message, "*");
+fn post(message: &Message) {
+    if let Some(parent) = platform::parent() {
+        let _ = parent.post_message(&to_object(message), "*");
     }
 }
 
@@ -251,7 +255,7 @@ fn hand_on_clicker() {
     EventListener::new(&platform::window(), "keydown", |event| {
         let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key).unwrap_or_default();
         if key.starts_with("Page") && !platform::is_root_marked("data-projector") {
-            post(&message::key(&key));
+            post(&Message::Key { key });
         }
     })
     .forget();
