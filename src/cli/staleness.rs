@@ -75,7 +75,7 @@ pub fn run(options: &Options) -> Result<(), Error> {
         ClusterConfig { nodes, n, r, w, network, coordinator, seed, ..ClusterConfig::default() };
     config.check()?;
     let mut delays = options.at.clone();
-    delays.sort_unstable();
+    delays.sort();
     delays.dedup();
     let prediction = predict(&config, SAMPLES);
     let seen = observed(&config, &delays, options.writes);

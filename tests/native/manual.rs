@@ -128,7 +128,7 @@ fn the_topics_name_each_lesson_and_each_kind_of_exercise() {
     let rows = page.lines().filter(|it| it.starts_with('|'));
     let mut named = Vec::from_iter(rows.flat_map(code_in));
     for list in [&mut names, &mut named] {
-        list.sort_unstable();
+        list.sort();
         list.dedup();
     }
     assert_eq!(named, names);

@@ -37,7 +37,7 @@ pub fn newest_items(world: &World, table: &TableName) -> Vec<Arc<Item>> {
         .collect();
     let mut hinted: Vec<(&ItemKey, &Held)> =
         world.hints().map(|(_, _, key, held)| (key, held)).collect();
-    ringscope_engine::base::heap_sort(&mut hinted, |a, b| a.0.cmp(b.0));
+    hinted.sort_by(|a, b| a.0.cmp(b.0));
     // All sources are in the order of the ring, so they are merged like sorted lists.
     let stored = in_use.iter().map(|store| Box::new(store.iter()) as Source<'_>);
     let sources = stored.chain([Box::new(hinted.into_iter()) as Source<'_>]);
@@ -281,7 +281,7 @@ put T 4 '{"flag":true}' w=1
             let rows = batch.rows.into_iter().map(|row| row.item.expect("an item").to_json());
             found.extend(rows);
             if batch.is_last {
-                found.sort_unstable();
+                found.sort();
                 return found;
             }
         }
@@ -293,7 +293,7 @@ put T 4 '{"flag":true}' w=1
         let before = session.world().expect("a cluster").state_digest();
         let text = String::from_utf8(exported(&session, Format::Json, false)).expect("text");
         let mut lines: Vec<&str> = text.lines().collect();
-        lines.sort_unstable();
+        lines.sort();
         assert_eq!(
             lines,
             [

@@ -90,7 +90,7 @@ impl Manifest {
 /// others are.
 pub fn data_files(paths: &[&str], manifests: &[(usize, Manifest)]) -> DataFiles {
     let mut manifests: Vec<&(usize, Manifest)> = manifests.iter().collect();
-    ringscope_engine::base::heap_sort(&mut manifests, |a, b| paths[a.0].cmp(paths[b.0]));
+    manifests.sort_by(|a, b| paths[a.0].cmp(paths[b.0]));
     let table = manifests.iter().find_map(|(_, manifest)| manifest.table.clone());
     let is_manifest = |at: &usize| manifests.iter().any(|(other, _)| other == at);
     let all = || (0..paths.len()).filter(|at| !is_manifest(at) && !is_aside(paths[*at]));

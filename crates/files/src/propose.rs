@@ -11,7 +11,6 @@
 
 use std::cmp::Reverse;
 
-use ringscope_engine::base::heap_sort;
 use ringscope_engine::data::{
     AttributeValue, Item, KeyAttribute, KeyKind, MAX_PARTITION_KEY_BYTES, MAX_SORT_KEY_BYTES,
     Number,
@@ -182,9 +181,9 @@ impl KeySearch {
             (self.likeliness(at), is_sort, Reverse(at))
         };
         let mut ranks: Vec<_> = self.compared().map(rank).collect();
-        heap_sort(&mut ranks, |a, b| b.cmp(a));
+        ranks.sort_by(|a, b| b.cmp(a));
         // Half of them are the best partition keys. Typical sort keys come first among the others.
-        heap_sort(&mut ranks[CANDIDATES / 2..], |a, b| (b.1, b.0, b.2).cmp(&(a.1, a.0, a.2)));
+        ranks[CANDIDATES / 2..].sort_by_key(|it| Reverse((it.1, it.0, it.2)));
         for (_, _, Reverse(at)) in ranks.drain(CANDIDATES..) {
             (self.attributes[at].is_compared, self.attributes[at].hashes) = (false, Vec::new());
         }
@@ -358,7 +357,7 @@ fn distinct(attributes: &[&Attribute]) -> usize {
         values.extend(together.filter(|value| *value != 0));
     }
     // There may be a million, too many for a heap sort.
-    values.sort_unstable();
+    values.sort();
     values.dedup();
     values.len()
 }

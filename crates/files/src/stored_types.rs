@@ -1,10 +1,11 @@
 //! The types that the attributes of an existing table have. CSV has no types, so its columns follow these.
 
-use ringscope_engine::base::SortedMap;
+use std::collections::BTreeMap;
+
 use ringscope_engine::data::{AttributeValue, Item};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct StoredTypes(SortedMap<Box<str>, Option<&'static str>>);
+pub struct StoredTypes(BTreeMap<Box<str>, Option<&'static str>>);
 
 impl StoredTypes {
     /// The number of items that are looked at.

@@ -65,7 +65,7 @@ fn log(number: impl Fn(&str, u64) -> u64) -> String {
             times.push((at, began, now - 1, client));
         }
     }
-    times.sort_unstable();
+    times.sort();
     let (mut value, mut unique) = (None, 0);
     let show = |value: Option<u64>| value.map_or("nil".to_owned(), |value| value.to_string());
     let mut lines: Vec<(u64, bool, String)> = Vec::new();

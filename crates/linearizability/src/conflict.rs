@@ -31,7 +31,7 @@ pub fn find_conflict(
         |history: &[Operation]| find_order(history, start, model, budget) == Verdict::NoOrder;
     let mut ends: Vec<(u64, usize)> =
         (0..).zip(operations).filter_map(|(at, it)| Some((it.ended?, at))).collect();
-    ends.sort_unstable();
+    ends.sort();
     let first = first_true(ends.len() - 1, |at| has_conflict(&until(operations, ends[at].0)));
     let (end, culprit) = ends[first];
     let mut history = until(operations, end);

@@ -23,7 +23,7 @@ const STEP: usize = 3;
 fn spans(rows: &[Row]) -> Vec<(usize, usize)> {
     let mut points: Vec<u64> =
         rows.iter().flat_map(|row| [Some(row.began), row.ended]).flatten().collect();
-    points.sort_unstable();
+    points.sort();
     points.dedup();
     let place = |time: u64| points.partition_point(|point| *point < time);
     rows.iter().map(|row| (place(row.began), row.ended.map_or(points.len(), place))).collect()

@@ -114,7 +114,7 @@ struct Beginning {
 
 impl<'a> States<'a> {
     fn of(mut seen: Vec<&'a str>, is_text: bool) -> Self {
-        seen.sort_unstable();
+        seen.sort();
         seen.dedup();
         let nothing = Beginning { first: 0, end: 0, length: usize::MAX };
         Self { seen, all: vec![nothing; 2], numbers: BTreeMap::new(), is_text }

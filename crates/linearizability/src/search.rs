@@ -226,7 +226,7 @@ impl<'a> Search<'a> {
             .flat_map(|(number, entry)| [(entry.began, false, number), (entry.ended, true, number)])
             .collect();
         // If the times are equal, beginnings come first: the operations are concurrent.
-        points.sort_unstable();
+        points.sort();
         let last = points.len() as u32;
         self.nodes.push(Node { prev: last, next: 1.min(last), entry: NONE, end: HEAD });
         for ((_, is_end, entry), node) in points.into_iter().zip(1..) {

@@ -63,7 +63,7 @@ fn assert_explains(order: &[usize], history: &[Operation], start: State, model: 
         assert!(!order[place..].iter().any(is_late), "{order:?} does not follow real time");
     }
     let mut placed = order.to_vec();
-    placed.sort_unstable();
+    placed.sort();
     placed.dedup();
     assert_eq!(placed.len(), order.len());
     let known = (0..history.len()).filter(|at| history[*at].ended.is_some());
@@ -131,7 +131,7 @@ fn linearizable(dice: &mut Dice, clients: u64, length: u64, values: u64) -> Vec<
             each.collect::<Vec<_>>()
         })
         .collect();
-    times.sort_unstable();
+    times.sort();
     let (mut state, mut unique) = (State(0), 0);
     let mut history = Vec::new();
     for (_, began, ended) in times {

@@ -1,6 +1,8 @@
 //! Texts by key: localStorage in a browser, or memory.
 
-use ringscope_engine::base::{Result, SortedMap};
+use std::collections::BTreeMap;
+
+use ringscope_engine::base::Result;
 
 /// The highest limit that a browser sets for the localStorage of one site, in UTF-16 units, keys
 /// included.
@@ -32,7 +34,7 @@ pub trait TextStorage {
 /// Text storage in memory, for a page that may not store anything. The texts are lost when the tab
 /// closes.
 #[derive(Default)]
-pub struct MemoryTexts(SortedMap<String, String>);
+pub struct MemoryTexts(BTreeMap<String, String>);
 
 impl TextStorage for MemoryTexts {
     fn keys(&self) -> Vec<String> {

@@ -8,7 +8,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransferItem, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
 
-use crate::base::{Error, Result, heap_sort};
+use crate::base::{Error, Result};
 use crate::ui::widgets::fields::path_of;
 use ringscope_page::text;
 
@@ -68,7 +68,7 @@ pub async fn files_in(dropped: Vec<Dropped>) -> Result<Vec<Given>> {
             }
         }
     }
-    heap_sort(&mut found, |a: &Given, b| a.path.cmp(&b.path));
+    found.sort_by(|a: &Given, b| a.path.cmp(&b.path));
     files.extend(found);
     match files.is_empty() {
         true => Err(Error::invalid(text!("The folder has no data files."))),

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use crate::base::{MessageId, NodeId, heap_sort, tenths};
+use crate::base::{MessageId, NodeId, tenths};
 use crate::ui::platform;
 use ringscope_page::drawing::geometry::{CENTRE, FlightPath, Point};
 use ringscope_page::drawing::palette::{self, COLOURS};
@@ -147,7 +147,7 @@ impl MessagePainter {
     pub fn message_after(&self, message: Option<MessageId>) -> Option<MessageId> {
         let mut sprites: Vec<_> = self.sprites.iter().filter(|sprite| !sprite.is_lost).collect();
         let order = |sprite: &Sprite| (!sprite.is_strong, sprite.message);
-        heap_sort(&mut sprites, |a, b| order(a).cmp(&order(b)));
+        sprites.sort_by_key(order);
         let before = sprites.iter().position(|sprite| Some(sprite.message) == message);
         let next = before.map_or(0, |before| (before + 1) % sprites.len());
         sprites.get(next).map(|sprite| sprite.message)

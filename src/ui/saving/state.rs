@@ -1,6 +1,7 @@
 //! Writes the reader's work to the database after each change, one write at a time.
 
 use std::cell::{Cell, RefCell};
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 use gloo::events::EventListener;
@@ -9,7 +10,6 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::database::{Database, Refusal, Result};
 use super::{former, own};
-use crate::base::heap_sort;
 use crate::travel::BranchId;
 use crate::ui::driver::{Access, Feature, failure};
 use crate::ui::platform::{self, Unsaved};
@@ -135,7 +135,7 @@ impl Saving {
     /// Reads the list of saved clusters again.
     pub async fn refresh(&self) -> Result<()> {
         let mut listed = self.database().await?.list().await?;
-        heap_sort(&mut listed, |a, b| b.summary.saved_ms.cmp(&a.summary.saved_ms));
+        listed.sort_by_key(|it| Reverse(it.summary.saved_ms));
         self.listed.replace(listed);
         platform::tell(CHANGED);
         Ok(())

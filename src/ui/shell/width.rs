@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use yew::prelude::*;
 
-use crate::base::inserted;
 use crate::ui::platform;
 use ringscope_page::address::Tab;
 use ringscope_page::shell::places::{PLACES, place_of};
@@ -23,7 +22,7 @@ pub fn use_panel_width() -> PanelWidth {
         let storage = platform::text_storage();
         let names = PLACES.map(|place| place.id).into_iter().chain([data::CODE.id]);
         let stored = |name| Some((name, storage.read(&format!("{KEY}{name}"))? == "wide"));
-        inserted(names.filter_map(stored))
+        names.filter_map(stored).collect()
     }))
 }
 

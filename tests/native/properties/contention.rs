@@ -181,7 +181,7 @@ impl Run {
         // A lock has the old value, which is none at first.
         values.dedup();
         values.retain(|value| *value > 0);
-        values.sort_unstable();
+        values.sort();
         values
     }
 
@@ -192,7 +192,7 @@ impl Run {
                 _ => None,
             });
             let mut written: Vec<i64> = set.collect();
-            written.sort_unstable();
+            written.sort();
             assert_eq!(self.logged(item), written, "the changes of {}", key(item));
         }
     }

@@ -133,7 +133,7 @@ fn catalogue(file: &Path) -> Result<String> {
     let translated = parsed.messages().filter(|entry| entry.is_translated());
     let mut pairs: Vec<_> =
         translated.filter_map(|it| Some((it.msgid(), it.msgstr().ok()?))).collect();
-    pairs.sort_unstable();
+    pairs.sort();
     Ok(json!(pairs).to_string())
 }
 

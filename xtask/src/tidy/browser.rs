@@ -58,7 +58,7 @@ fn check_conditions(files: &[File]) -> Vec<String> {
 fn browser_crates(tree: &str) -> Vec<&str> {
     let names = tree.lines().filter_map(|line| line.split_whitespace().next());
     let mut found: Vec<&str> = names.filter(|name| is_of_a_browser(name)).collect();
-    found.sort_unstable();
+    found.sort();
     found.dedup();
     found
 }

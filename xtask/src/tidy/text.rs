@@ -151,7 +151,7 @@ fn compare(used: &[Used], catalogue: &Catalog, name: &str) -> Vec<String> {
 fn gaps(text: &str) -> Vec<&str> {
     let mut gaps: Vec<&str> =
         text.split('{').skip(1).filter_map(|rest| Some(rest.split_once('}')?.0)).collect();
-    gaps.sort_unstable();
+    gaps.sort();
     gaps.dedup();
     gaps
 }

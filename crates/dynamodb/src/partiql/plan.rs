@@ -10,7 +10,6 @@ use super::statement::{Order, Statement};
 use crate::error::Result;
 use crate::items::{check_key_value, key_of};
 use crate::pages::{Source, span_of};
-use ringscope_engine::base::heap_sort;
 use ringscope_engine::data::{
     Item, Key, KeyAttribute, KeyValue, MAX_PARTITION_KEY_BYTES, MAX_SORT_KEY_BYTES, TableSchema,
 };
@@ -87,7 +86,7 @@ pub(super) fn plan(
     let reverse = term(sort).unwrap_or(partitions_reverse);
     let directed =
         |order: Ordering, is_reversed: bool| if is_reversed { order.reverse() } else { order };
-    heap_sort(&mut key_ranges, |a, b| {
+    key_ranges.sort_by(|a, b| {
         let partitions = directed(a.partition.cmp(&b.partition), partitions_reverse);
         partitions.then_with(|| directed(lowest(a).cmp(&lowest(b)), reverse))
     });
@@ -202,9 +201,7 @@ fn lowest(range: &KeyRange) -> Option<&KeyValue> {
 
 /// Combines ranges that overlap, so that no item is read twice.
 fn merge_overlapping(mut ranges: Vec<KeyRange>) -> Vec<KeyRange> {
-    heap_sort(&mut ranges, |a, b| {
-        a.partition.cmp(&b.partition).then_with(|| lowest(a).cmp(&lowest(b)))
-    });
+    ranges.sort_by(|a, b| a.partition.cmp(&b.partition).then_with(|| lowest(a).cmp(&lowest(b))));
     let mut merged: Vec<KeyRange> = Vec::new();
     for range in ranges {
         match merged.last_mut() {

@@ -8,7 +8,7 @@ use super::super::output::object;
 use super::S3Tasks;
 use super::record::Job;
 use crate::uuid::id;
-use ringscope_engine::base::{Date, Digest, heap_sort};
+use ringscope_engine::base::{Date, Digest};
 use ringscope_engine::sim::World;
 
 /// Default length of a page.
@@ -29,7 +29,7 @@ impl S3Tasks {
         let is_wanted =
             |job: &Job| table.as_ref().is_none_or(|table| table.as_deref() == Some(&*job.table_id));
         let mut all: Vec<_> = self.exports.iter().filter(|export| is_wanted(&export.job)).collect();
-        heap_sort(&mut all, |one, other| other.arn().cmp(&one.arn()));
+        all.sort_by(|one, other| other.arn().cmp(&one.arn()));
         let limit = input.integer("MaxResults");
         let (page, next) = page(&all, |it| &it.job, ("export", input.text("NextToken")), limit)?;
         let page = page.iter().map(|export| export.summary(now)).collect();

@@ -2,7 +2,6 @@
 
 use crate::error::{ApiError, Result};
 use crate::input::{Input, first_duplicate};
-use ringscope_engine::base::heap_sort;
 use ringscope_engine::data::{IndexKind, IndexName, IndexSchema, KeyAttribute, KeyKind, Projected};
 
 /// Maximum throughput that a request can ask for, in capacity units.
@@ -219,7 +218,7 @@ pub(crate) fn no_match(name: &str) -> ApiError {
 /// Puts the names of projected attributes into one order, because theirs does not matter.
 pub(crate) fn sorted(mut projection: Projected) -> Projected {
     if let Projected::Include(names) = &mut projection {
-        heap_sort(names, Ord::cmp);
+        names.sort();
     }
     projection
 }

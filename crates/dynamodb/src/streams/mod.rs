@@ -32,7 +32,7 @@ use super::{Known, Output, Work};
 use crate::dates::{label, unix_ms};
 use crate::schema::key_schema_of;
 use iterator::sequence_number;
-use ringscope_engine::base::{ClientId, Date, heap_sort};
+use ringscope_engine::base::{ClientId, Date};
 use ringscope_engine::data::{Stream, StreamView, TableName, TableSchema, VersionRetention};
 use ringscope_engine::sim::{Alteration, Archiving, Command, World};
 use ringscope_engine::stream::{Log, Position};
@@ -194,7 +194,7 @@ pub(super) fn list(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let is_wanted = |table: &TableName| wanted.is_none_or(|name| table.as_str() == name);
     let mut all: Vec<(String, TableName)> = all.filter(|(_, table)| is_wanted(table)).collect();
     // The newest stream comes first.
-    heap_sort(&mut all, |one, other| other.cmp(one));
+    all.sort_by(|one, other| other.cmp(one));
     all.retain(|it| start.as_ref().is_none_or(|start| it < start));
     all.truncate(limit);
     let arn = |(label, table): &(String, TableName)| {

@@ -205,7 +205,7 @@ fn query_of_songs(condition: &str, more: &str) -> String {
     let key = format!("artist = :a{and}{condition}");
     let mut values: Vec<&str> =
         key.split([' ', ')']).filter_map(|it| it.strip_prefix(':')).collect();
-    values.sort_unstable();
+    values.sort();
     values.dedup();
     let values: Vec<String> =
         values.iter().map(|value| format!(r#"":{value}":{{"S":"{value}"}}"#)).collect();

@@ -466,7 +466,7 @@ fn count_while_nodes_fail(seed: u64) -> std::result::Result<(), String> {
     // A step that failed may still have taken effect, if a later one went on from it.
     let are_single = steps.iter().all(|step| step.is_power_of_two());
     let has_all = acknowledged.iter().all(|step| steps.contains(step));
-    steps.sort_unstable();
+    steps.sort();
     let are_distinct = steps.is_sorted_by(|one, next| one < next);
     match count == total && are_single && are_distinct && has_all {
         true => Ok(()),

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::Job;
-use crate::base::{Date, Duration, Error, RequestId, Result, heap_sort};
+use crate::base::{Date, Duration, Error, RequestId, Result};
 use crate::data::{Item, Key, Stream, TableName, TableSchema, TableSettings};
 use crate::storage::{ItemKey, Version};
 use crate::stream::{Change, Log, changes_between};
@@ -243,7 +243,7 @@ impl ClosedStream {
         changes.retain(|change| (stream.since..=until).contains(&change.position.date));
         let mut versions: Vec<_> =
             changes.iter().map(|it| (it.key.clone(), it.version())).collect();
-        heap_sort(&mut versions, |(a, one), (b, other)| (a, one.stamp).cmp(&(b, other.stamp)));
+        versions.sort_by(|(a, one), (b, other)| (a, one.stamp).cmp(&(b, other.stamp)));
         let (stream, log) = (Stream { until: Some(until), ..stream }, Log::new(changes, None));
         Self { schema, stream, versions: versions.into(), log: log.into() }
     }

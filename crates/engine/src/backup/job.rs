@@ -12,7 +12,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::{BackupId, Row};
-use crate::base::{ClientId, Duration, RequestId, VirtualTime, heap_sort};
+use crate::base::{ClientId, Duration, RequestId, VirtualTime};
 use crate::causality::HybridTime;
 use crate::data::{TableName, TableSchema};
 use crate::storage::ItemKey;
@@ -327,7 +327,7 @@ impl Job {
                     let mut open: Vec<u32> = again.clone();
                     open.extend(under_way.iter().map(|(_, number)| number));
                     let count = open.len();
-                    heap_sort(&mut open, u32::cmp);
+                    open.sort();
                     open.dedup();
                     keys_fit(rows)
                         && matches!(self.task, Task::Restore(_))

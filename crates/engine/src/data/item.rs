@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::{AttributeValue, MAX_NESTING};
-use crate::base::{Error, Result, heap_sort};
+use crate::base::{Error, Result};
 
 /// The maximum size of an item, attribute names and values together (Developer Guide, "Quotas",
 /// "Item size").
@@ -30,7 +30,7 @@ impl Item {
 
     /// An item of these attributes, in any order. Refuses duplicate names.
     pub fn from_attributes(mut attributes: Vec<Attribute>) -> Result<Self> {
-        heap_sort(&mut attributes, |(a, _), (b, _)| a.cmp(b));
+        attributes.sort_by(|(a, _), (b, _)| a.cmp(b));
         match attributes.windows(2).find(|pair| pair[0].0 == pair[1].0) {
             Some(pair) => Err(Error::invalid(format!(
                 "the attribute {:?} is given twice: remove one of the two",

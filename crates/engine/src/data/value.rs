@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::{Item, Number};
-use crate::base::{Error, Result, heap_sort};
+use crate::base::{Error, Result};
 
 /// A value of an attribute. The names of the variants are DynamoDB's type descriptors
 /// (Developer Guide, "DynamoDB low-level API", section "Data type descriptors").
@@ -124,7 +124,7 @@ impl<T: Ord + fmt::Debug> Set<T> {
     /// A set of these members, in any order. Refuses duplicates and the empty set.
     pub fn new(members: impl Into<Vec<T>>) -> Result<Self> {
         let mut members = members.into();
-        heap_sort(&mut members, T::cmp);
+        members.sort();
         if members.is_empty() {
             return Err(Error::invalid(
                 "a set cannot be empty: add a member, or leave the attribute out",

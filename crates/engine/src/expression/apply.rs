@@ -12,7 +12,6 @@ use serde::{Deserialize, Serialize};
 use super::path::{Part, Path, find, find_mut};
 use super::program::{Function, Step};
 use super::update::{Change, SetValue, Update};
-use crate::base::heap_sort;
 use crate::data::{AttributeValue, Item, MAX_ITEM_SIZE, NumberFault, Set};
 
 /// The reason why an update cannot be applied to an item.
@@ -202,12 +201,12 @@ impl Update {
                 _ => unreachable!("the paths have been checked"),
             }
         }
-        heap_sort(&mut appended, |(a, _), (b, _)| a.cmp(b));
+        appended.sort_by(|(a, _), (b, _)| a.cmp(b));
         for (path, value) in appended {
             change_list(path, item, |list, _| list.push(value));
         }
         // From the end, so that the remaining indexes stay valid.
-        heap_sort(&mut removed, |a, b| b.cmp(a));
+        removed.sort_by(|a, b| b.cmp(a));
         for path in removed {
             change_list(path, item, |list, index| drop(list.remove(index)));
         }

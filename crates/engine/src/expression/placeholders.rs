@@ -1,7 +1,7 @@
 //! The placeholders of names and values in expressions: `ExpressionAttributeNames` and
 //! `ExpressionAttributeValues`.
 
-use crate::base::{Error, Result, heap_sort};
+use crate::base::{Error, Result};
 use crate::data::{AttributeValue, MAX_ATTRIBUTE_NAME_BYTES};
 
 /// The maximum length of a placeholder in bytes.
@@ -108,7 +108,7 @@ fn placeholders<T>(
     }
     let unused = |(key, meaning)| Placeholder { key, meaning, used: false };
     let mut placeholders: Vec<_> = given.into_iter().map(unused).collect();
-    heap_sort(&mut placeholders, |a, b| a.key.cmp(&b.key));
+    placeholders.sort_by(|one, other| one.key.cmp(&other.key));
     Ok(placeholders)
 }
 
@@ -129,6 +129,6 @@ fn unused<T>(among: &[Placeholder<T>]) -> Vec<&str> {
         let hash = key.encode_utf16().fold(0, mix);
         (hash ^ (hash >> 16)) & (slots - 1)
     };
-    heap_sort(&mut keys, |a, b| slot(a).cmp(&slot(b)).then_with(|| a.cmp(b)));
+    keys.sort_by(|a, b| slot(a).cmp(&slot(b)).then_with(|| a.cmp(b)));
     keys
 }

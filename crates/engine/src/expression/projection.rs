@@ -7,7 +7,7 @@ use super::parse::Parser;
 use super::path::{Part, Path, check_apart};
 use super::placeholders::Placeholders;
 use super::token::Kind;
-use crate::base::{Error, Result, heap_sort};
+use crate::base::{Error, Result};
 use crate::data::{AttributeValue, Item};
 
 /// The selected paths: sorted, and none inside another.
@@ -50,7 +50,7 @@ impl Projection {
     /// repeated.
     pub fn of_attributes<'a>(names: impl IntoIterator<Item = &'a str>) -> Self {
         let mut paths: Vec<Path> = names.into_iter().map(Path::attribute).collect();
-        heap_sort(&mut paths, Path::cmp);
+        paths.sort();
         paths.dedup();
         Self(paths.into_boxed_slice())
     }
@@ -66,7 +66,7 @@ impl Projection {
 
     /// Takes paths that are known not to overlap.
     pub(super) fn of_paths(mut paths: Vec<Path>) -> Self {
-        heap_sort(&mut paths, Path::cmp);
+        paths.sort();
         Self(paths.into_boxed_slice())
     }
 

@@ -12,7 +12,7 @@ use super::placeholders::Placeholders;
 use super::program::{Function, Step, beginnings};
 use super::projection::Projection;
 use super::token::Kind;
-use crate::base::{Error, Result, heap_sort};
+use crate::base::{Error, Result};
 use crate::data::{AttributeValue, Number};
 
 /// Changes of an item that are made together.
@@ -155,7 +155,7 @@ impl Update {
                 changes.push((at, change(draft.section, steps)?));
             }
         }
-        heap_sort(&mut changes, |(a, _), (b, _)| a.cmp(b));
+        changes.sort_by(|(a, _), (b, _)| a.cmp(b));
         let actions = paths.into_iter().zip(changes);
         let actions = actions.map(|(path, (_, change))| Action { path, change });
         Ok(Self { actions: actions.collect(), legacy: false })

@@ -45,7 +45,7 @@ use serde::{Deserialize, Serialize};
 use super::plan::{Basis, Change, MOST_TOKENS, targets};
 use super::stage::{ActiveChange, ChangeId, ChangeStage, Epoch, OperatorRequest, TopologyChange};
 use super::{Ring, Vnode};
-use crate::base::{Error, NodeId, Result, heap_sort};
+use crate::base::{Error, NodeId, Result};
 
 /// The owners of every token range and the changes to come: the value that the members agree on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -304,7 +304,7 @@ impl Topology {
         let rings_are_sound = [&self.vnodes].into_iter().chain(rings).all(|vnodes| {
             let ascends = vnodes.is_sorted_by(|one, next| one.token < next.token);
             let mut owners: Vec<NodeId> = vnodes.iter().map(|vnode| vnode.node).collect();
-            heap_sort(&mut owners, NodeId::cmp);
+            owners.sort();
             owners.dedup();
             // Between the steps of a change, a ring can have the tokens of both rings.
             ascends

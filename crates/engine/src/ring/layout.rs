@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::numbered::halved;
 use super::{Basis, MOST_NODES, MOST_TOKENS, Positions, Ring, Vnode, Zone};
-use crate::base::{Error, NodeId, Result, SortedMap, heap_sort, joined};
+use crate::base::{Error, NodeId, Result, SortedMap, joined};
 
 /// Limit of the zones in a cluster.
 pub const MOST_ZONES: u8 = 16;
@@ -162,7 +162,7 @@ impl NodeTokens {
     pub fn of(ring: &Ring) -> Self {
         let numbered = |it: &Vnode| Some((it.node, it.token.numbered()?.0));
         let mut all = Vec::from_iter(ring.vnodes().iter().filter_map(numbered));
-        heap_sort(&mut all, Ord::cmp);
+        all.sort();
         Self(all)
     }
 
@@ -200,14 +200,14 @@ impl NodeTokens {
                 return Err(unreadable(format!("{node} has no position")));
             }
         }
-        heap_sort(&mut all, Ord::cmp);
+        all.sort();
         if let Some([(position, one), (_, other)]) = all.windows(2).find(|it| it[0].0 == it[1].0) {
             return Err(Error::invalid(format!(
                 "position {position} is taken twice, by {one} and by {other}"
             )));
         }
         let mut all = Vec::from_iter(all.into_iter().map(|(position, node)| (node, position)));
-        heap_sort(&mut all, Ord::cmp);
+        all.sort();
         Ok(Self(all))
     }
 }

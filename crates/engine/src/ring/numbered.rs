@@ -2,7 +2,7 @@
 //! gives up its last tokens.
 
 use super::{Basis, Change, Placement, Positions, Ring, Vnode, plan};
-use crate::base::{NodeId, heap_sort};
+use crate::base::NodeId;
 
 /// The ring after a change; `after` is the basis after it.
 pub(super) fn target(ring: &Ring, after: &Basis, change: &Change, positions: Positions) -> Ring {
@@ -45,7 +45,7 @@ pub(super) fn halved(mut ring: Ring, node: NodeId, mut count: usize) -> Ring {
             ((to + all - from - 1) % all + 1, from)
         };
         let mut ranges = Vec::from_iter((0..ring.vnodes().len()).map(length));
-        heap_sort(&mut ranges, |one, other| other.0.cmp(&one.0).then(one.1.cmp(&other.1)));
+        ranges.sort_by(|one, other| other.0.cmp(&one.0).then(one.1.cmp(&other.1)));
         // The halves of the longest range come before any range that is shorter than they are.
         let longest = ranges[0].0;
         assert!(longest > 1, "the ring has a free position");

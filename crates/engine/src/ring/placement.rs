@@ -26,7 +26,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 
 use super::{Ring, Token, Vnode, Zone};
-use crate::base::{Error, NodeId, Result, heap_sort, words};
+use crate::base::{Error, NodeId, Result, words};
 
 words! {
     /// How token ranges are assigned to nodes.
@@ -71,7 +71,7 @@ fn in_turn(zones: &[Zone]) -> Vec<NodeId> {
     let mut all: Vec<(u64, u64, NodeId)> = (0..zones.len())
         .map(|at| (2 * rank(at) + 1, in_zone(zones[at]), NodeId(at as u16)))
         .collect();
-    heap_sort(&mut all, |(one, of, node), (other, of_other, other_node)| {
+    all.sort_by(|(one, of, node), (other, of_other, other_node)| {
         (one * of_other).cmp(&(other * of)).then(node.cmp(other_node))
     });
     all.into_iter().map(|(_, _, node)| node).collect()

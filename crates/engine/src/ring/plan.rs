@@ -36,7 +36,7 @@ use super::placement::equal_ring;
 use super::refusals::check;
 use super::steps::steps;
 use super::{Placement, Ring, Token, Vnode, Weight, Zone};
-use crate::base::{NodeId, Result, heap_sort, joined, quoted};
+use crate::base::{NodeId, Result, joined, quoted};
 
 /// Limit of the vnodes in a cluster. More could not be distinguished on any screen.
 pub const MOST_TOKENS: usize = 65_536;
@@ -245,7 +245,7 @@ pub(super) fn target(ring: &Ring, after: &Basis, change: &Change) -> Ring {
             let of = |node: NodeId| after.weights[node.index()].vnodes(count);
             vnodes = members.flat_map(|node| random_vnodes(ring, *node, of(*node))).collect();
             if after.placement == Placement::EvenTokens && count == 1 {
-                heap_sort(&mut vnodes, |one, other| one.token.cmp(&other.token));
+                vnodes.sort_by_key(|it| it.token);
                 let turns = Vec::from_iter(vnodes.iter().map(|vnode| vnode.node));
                 return equal_ring(&turns, turns.len(), after.zones.clone());
             }
@@ -270,7 +270,7 @@ fn middles(ring: &Ring) -> impl Iterator<Item = Token> {
         (if from == to { 1 << 127 } else { from.distance_to(to) / 2 }, from)
     };
     let mut all: Vec<_> = (0..ring.vnodes().len()).map(half).filter(|it| it.0 > 0).collect();
-    heap_sort(&mut all, |one, other| other.cmp(one));
+    all.sort_by(|one, other| other.cmp(one));
     all.into_iter().map(|(half, from)| Token(from.0.wrapping_add(half)))
 }
 

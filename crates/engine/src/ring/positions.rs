@@ -13,7 +13,7 @@
 //! tokens.
 
 use super::{Positions, Ring, Token, Vnode};
-use crate::base::{Error, Result, heap_sort};
+use crate::base::{Error, Result};
 
 const BITS: u32 = 20;
 const ONES: u128 = 0xFF_FFFF << (2 * BITS);
@@ -60,7 +60,7 @@ impl Positions {
     pub(super) fn settle(self, vnodes: &mut [Vnode]) {
         let mut is_taken = vec![false; self.count() as usize];
         let is_loose = |vnode: &Vnode| self.snapped(vnode.token) != vnode.token;
-        heap_sort(vnodes, |one, other| (is_loose(one), one).cmp(&(is_loose(other), other)));
+        vnodes.sort_by_key(|it| (is_loose(it), *it));
         for vnode in vnodes {
             let wanted = self.of(vnode.token);
             let free = (wanted..self.count()).chain(0..wanted).find(|it| !is_taken[*it as usize]);

@@ -8,7 +8,7 @@ use super::epoch::Topology;
 use super::plan::Basis;
 use super::stage::{ChangeStage, Epoch, Swap};
 use super::{Placement, Ring, Shares, Token, Verdict, Vnode};
-use crate::base::{NodeId, heap_sort};
+use crate::base::NodeId;
 
 /// The preference list of every token range, computed once per topology.
 ///
@@ -76,7 +76,7 @@ impl PreferenceLists {
         let members = topology.members();
         let mut everyone = members.clone();
         everyone.extend(&topology.leaving);
-        heap_sort(&mut everyone, NodeId::cmp);
+        everyone.sort();
         everyone.dedup();
         let have_moved =
             topology.underway.as_ref().is_some_and(|underway| underway.stage == ChangeStage::Read);
@@ -191,7 +191,7 @@ impl PreferenceLists {
         let swaps = self.swaps.iter().flatten();
         let pending = swaps.map(|swap| if have_moved { swap.leaves } else { swap.joins });
         let mut pending: Vec<NodeId> = pending.collect();
-        heap_sort(&mut pending, NodeId::cmp);
+        pending.sort();
         pending.dedup();
         pending
     }

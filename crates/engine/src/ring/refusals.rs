@@ -2,7 +2,7 @@
 
 use super::plan::{Basis, Change, MOST_NODES, MOST_TOKENS, MOST_VNODES};
 use super::{Placement, Ring, Token, Weight};
-use crate::base::{Error, NodeId, Result, heap_sort};
+use crate::base::{Error, NodeId, Result};
 
 /// Refuses a change that is impossible for this ring. `after` is the basis after the change.
 pub(super) fn check(ring: &Ring, after: &Basis, change: &Change) -> Result<()> {
@@ -24,7 +24,7 @@ pub(super) fn check(ring: &Ring, after: &Basis, change: &Change) -> Result<()> {
             check_weight(weight)?;
             tokens.iter().try_for_each(|token| check_free(ring, *token))?;
             let mut sorted = tokens.clone();
-            heap_sort(&mut sorted, Token::cmp);
+            sorted.sort();
             if let Some(pair) = sorted.windows(2).find(|it| it[0] == it[1]) {
                 return Err(Error::invalid(format!("position {} is given twice", pair[0])));
             }

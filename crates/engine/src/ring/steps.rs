@@ -22,7 +22,7 @@
 //! single owner can be changed and the effect on the nearby lists checked.
 
 use super::{Ring, Token, Vnode, Zone, find_owners};
-use crate::base::{NodeId, heap_sort};
+use crate::base::NodeId;
 
 /// The rings to go through, the last being `target`; empty if both are the same ring.
 ///
@@ -65,7 +65,7 @@ impl<'a> Table<'a> {
     fn new(ring: &Ring, target: &'a Ring, n: usize) -> Self {
         let both = ring.vnodes().iter().chain(target.vnodes());
         let mut tokens: Vec<Token> = both.map(|vnode| vnode.token).collect();
-        heap_sort(&mut tokens, Token::cmp);
+        tokens.sort();
         tokens.dedup();
         let owner = |of: &Ring, token: Token| {
             let vnode = of.vnodes()[of.successor(token)];
@@ -137,7 +137,7 @@ impl<'a> Table<'a> {
         let is_pending = |at: &usize| self.now[*at] != self.goal[*at];
         let mut pending: Vec<usize> = (0..self.tokens.len()).filter(is_pending).collect();
         let node = |at: usize| self.goal[at].or(self.base[at]);
-        heap_sort(&mut pending, |one, other| (node(*one), one).cmp(&(node(*other), other)));
+        pending.sort_by_key(|it| (node(*it), *it));
         pending
     }
 

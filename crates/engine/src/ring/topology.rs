@@ -9,7 +9,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::Token;
-use crate::base::{NodeId, heap_sort};
+use crate::base::NodeId;
 
 /// A failure domain (a rack or a data centre), numbered from 0.
 #[derive(
@@ -51,7 +51,7 @@ impl Ring {
     /// Without vnodes, if two have the same token, or if one belongs to a node without a zone.
     pub fn new(mut vnodes: Vec<Vnode>, zones: Vec<Zone>) -> Self {
         assert!(!vnodes.is_empty(), "a ring needs a vnode");
-        heap_sort(&mut vnodes, Vnode::cmp);
+        vnodes.sort();
         for (vnode, next) in vnodes.iter().zip(&vnodes[1..]) {
             assert!(vnode.token < next.token, "two vnodes have the token {}", vnode.token);
         }

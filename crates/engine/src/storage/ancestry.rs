@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 
 use super::version::RoundMark;
 use super::{ItemKey, TransactionMark, Version};
-use crate::base::{Date, Mutation, RequestId, inserted, mutated};
+use crate::base::{Date, Mutation, RequestId, mutated};
 use crate::causality::{HybridTime, Stamp};
 use crate::data::Item;
 
@@ -107,7 +107,7 @@ pub(crate) fn drop_ineffective(versions: &mut Vec<&Version>) {
     }
     let mut history = history(versions);
     let named = history.iter().flat_map(|place| versions[*place].withdrawn());
-    let mut withdrawn: BTreeSet<Stamp> = inserted(named.copied());
+    let mut withdrawn: BTreeSet<Stamp> = named.copied().collect();
     let mut places = 0..;
     versions.retain(|version| {
         let place = places.next();

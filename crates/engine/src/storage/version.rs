@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::{Ancestor, Origin};
-use crate::base::{Date, Mutation, RequestId, heap_sort, mutated};
+use crate::base::{Date, Mutation, RequestId, mutated};
 use crate::causality::{Context, Dot, HybridTime, Stamp};
 use crate::consensus::Lineage;
 use crate::data::Item;
@@ -299,7 +299,7 @@ impl Held {
             Versions::One(held) if version.replaces(held) => *held = version,
             Versions::One(held) => {
                 let mut both = vec![held.clone(), version];
-                heap_sort(&mut both, |a, b| a.stamp.cmp(&b.stamp));
+                both.sort_by_key(|it| it.stamp);
                 self.0 = Versions::Siblings(both);
             }
             Versions::Siblings(versions) => {

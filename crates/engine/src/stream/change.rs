@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Date, heap_sort};
+use crate::base::Date;
 use crate::causality::{HybridTime, Stamp};
 use crate::data::{Expiry, Item};
 use crate::expiry::{expires_at, just_above};
@@ -75,7 +75,7 @@ pub fn changes_between(versions: &[(ItemKey, Version)], expiry: Option<&Expiry>)
             last = Some(version);
         }
     }
-    heap_sort(&mut changes, |one, other| one.position.cmp(&other.position));
+    changes.sort_by_key(|it| it.position);
     changes
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::history::repeat;
 use super::{Branch, History, Moment};
-use crate::base::{EventSeq, Result, VirtualTime, heap_sort};
+use crate::base::{EventSeq, Result, VirtualTime};
 use crate::data::Item;
 use crate::protocol::Answer;
 use crate::sim::{Command, EventKind, World};
@@ -148,7 +148,7 @@ impl World {
 fn contents(world: &World) -> Vec<(&ItemKey, Vec<Arc<Item>>)> {
     let mut all: Vec<(&ItemKey, &Held)> =
         world.stored().map(|(_, key, held)| (key, held)).collect();
-    heap_sort(&mut all, |a, b| a.0.cmp(b.0));
+    all.sort_by(|a, b| a.0.cmp(b.0));
     all.chunk_by(|a, b| a.0 == b.0)
         .map(|of_one| {
             let versions = of_one.iter().flat_map(|(_, held)| held.versions().to_vec());

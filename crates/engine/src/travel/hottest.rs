@@ -5,7 +5,6 @@
 //! count. So no count is too low, and it is known by how much it may be too high. Every second all
 //! counts are halved.
 
-use crate::base::heap_sort;
 use crate::storage::ItemKey;
 
 /// Number of items reported.
@@ -86,7 +85,7 @@ impl<const COUNTED: usize> Hottest<COUNTED> {
         let sure = |counter: &Counter| counter.count - counter.doubtful;
         let often = self.counters.iter().filter(|counter| sure(counter) >= FEWEST);
         let mut counters: Vec<&Counter> = often.collect();
-        heap_sort(&mut counters, |a, b| (sure(b), &a.key).cmp(&(sure(a), &b.key)));
+        counters.sort_by(|a, b| (sure(b), &a.key).cmp(&(sure(a), &b.key)));
         let share =
             |counter: &Counter| f64::from(sure(counter)) * 100.0 / f64::from(self.all.max(1));
         let most_used = counters.into_iter().take(REPORTED).map(|one| (&one.key, share(one)));

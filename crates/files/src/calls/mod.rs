@@ -9,13 +9,14 @@ mod pages;
 mod tests;
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use pages::page_request;
 use ringscope_dynamodb::{
     Output, add_index_request, create_request, settings_request, stream_specification, tags_of,
 };
-use ringscope_engine::base::{ClientId, SortedMap, VirtualTime};
+use ringscope_engine::base::{ClientId, VirtualTime};
 use ringscope_engine::data::{AttributeValue, Item, Key, Resolution, TableName, TableSchema};
 use ringscope_engine::expression::{self, PlaceholderWriter};
 use ringscope_engine::protocol::{
@@ -48,7 +49,7 @@ pub enum Entry {
 
 /// Converts a run into requests and notes, in order. `world` has the schemas of older tables.
 pub fn calls(world: &World, run: &RunLog) -> Vec<Entry> {
-    let mut writer = Writer { tables: SortedMap::default(), entries: Vec::new(), batch: None };
+    let mut writer = Writer { tables: BTreeMap::new(), entries: Vec::new(), batch: None };
     for schema in world.tables() {
         writer.tables.insert(schema.name.clone(), schema.clone());
     }
@@ -68,7 +69,7 @@ pub fn calls(world: &World, run: &RunLog) -> Vec<Entry> {
 }
 
 struct Writer {
-    tables: SortedMap<TableName, TableSchema>,
+    tables: BTreeMap<TableName, TableSchema>,
     entries: Vec<Entry>,
     batch: Option<Batch>,
 }

@@ -161,7 +161,7 @@ impl<'a> Sample<'a> {
     fn above(&self) -> usize {
         let width = |row: &[Cell<'_>]| row.iter().rposition(is_filled).map_or(0, |at| at + 1);
         let mut widths: Vec<usize> = self.rows.iter().map(|row| width(row)).collect();
-        ringscope_engine::base::heap_sort(&mut widths, Ord::cmp);
+        widths.sort();
         let Some(usual) = widths.get(widths.len() / 2).copied() else { return 0 };
         let is_above = |row: &Vec<Cell<'_>>| {
             let filled = row.iter().filter(|cell| is_filled(cell)).count();

@@ -9,7 +9,6 @@ use std::ops::BitOr;
 use super::Check;
 use crate::history::Operation;
 use crate::level::Promise;
-use ringscope_engine::base::heap_sort;
 
 /// A history that needs more choices counts as explained.
 const MOST_CHOICES: u32 = 20_000;
@@ -134,7 +133,7 @@ impl Search {
         let promises = || check.level.promises.iter().map(|it| it.1);
         let counts = promises().any(|it| it == Promise::Once);
         let mut gets = Vec::from_iter(check.gets());
-        heap_sort(&mut gets, |a, b| a.1.ended.cmp(&b.1.ended));
+        gets.sort_by_key(|it| it.1.ended);
         let gets = Vec::from_iter(gets.into_iter().filter_map(|(place, get)| {
             let mut values = check.values_in((place, get)).ok()?;
             for (puts, count) in &mut values {

@@ -3,11 +3,13 @@
 //!
 //! It reads no message. It counts the rounds of the first write, and takes the last round for the one that stores.
 
+use std::collections::BTreeMap;
+
 use crate::case::Request;
 use crate::dice::Dice;
 use crate::level::Verb;
 use crate::trial::Trial;
-use ringscope_engine::base::{NodeId, SortedMap};
+use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::Address;
 use ringscope_lab::adversary::{Hop, Label, Move, MoveKind, Point};
 
@@ -21,7 +23,7 @@ pub struct Scatter<'a> {
     /// The number of rounds before the last one of a write.
     last_round: usize,
     /// The receivers that each round misses, by its request, its sender and the number of rounds before it.
-    rounds: SortedMap<(Label, NodeId, usize), Vec<NodeId>>,
+    rounds: BTreeMap<(Label, NodeId, usize), Vec<NodeId>>,
     /// The coordinator of the last write, the replicas that it has reached, and the requests since then.
     coordinator: NodeId,
     reached: Vec<NodeId>,

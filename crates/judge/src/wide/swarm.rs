@@ -4,6 +4,7 @@
 //! kinds together would make most requests fail, and hide what one of them does. As in the plain search, a
 //! round of messages misses a set of nodes as a whole.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::Theme;
@@ -11,7 +12,7 @@ use crate::case::{Case, Request, Step};
 use crate::dice::Dice;
 use crate::level::Verb;
 use crate::trial::Trial;
-use ringscope_engine::base::{NodeId, SortedMap};
+use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::Address;
 use ringscope_lab::adversary::{Hop, Label, Move, MoveKind, Point, Run, recoveries};
 
@@ -54,7 +55,7 @@ pub struct Swarm<'a> {
     /// Whether rounds also miss nodes that are no replicas.
     hits_all: bool,
     /// The move on each disturbed round, and the receivers that it hits.
-    rounds: SortedMap<Round, Option<(MoveKind, Vec<NodeId>)>>,
+    rounds: BTreeMap<Round, Option<(MoveKind, Vec<NodeId>)>>,
     missed: Vec<NodeId>,
     on_nodes: Vec<MoveKind>,
     victims: Victims,
@@ -103,7 +104,7 @@ impl<'a> Swarm<'a> {
             answer_chance: dice.pick(&[0, 0, 5, 25]),
             again_chance: dice.pick(&[0, 35, 80]),
             hits_all: dice.happens(25),
-            rounds: SortedMap::default(),
+            rounds: BTreeMap::new(),
             missed: Vec::new(),
             on_nodes: dice.some(counts[1], on_nodes),
             victims: dice.pick(&[Any, Any, One, InTurn, InTurn, Coordinator, All]),

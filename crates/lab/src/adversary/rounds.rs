@@ -4,9 +4,11 @@
 //! second one, and so on. A quorum protocol goes wrong through the set of nodes that a round misses.
 //! So this search draws that set as a whole, and not the fate of each message.
 
+use std::collections::BTreeMap;
+
 use super::moves::{Hop, Move, Point, recoveries};
 use super::{Label, MoveKind, Rules, Run, Target};
-use ringscope_engine::base::{NodeId, RandomStream, SortedMap};
+use ringscope_engine::base::{NodeId, RandomStream};
 use ringscope_engine::protocol::{Address, MessageKind};
 
 /// Makes one run with random moves on nodes, and on the messages between them. Returns it if it breaks
@@ -34,7 +36,7 @@ struct Search {
     round_chance: u64,
     node_chance: u64,
     /// The move on each disturbed round, and the receivers that it hits.
-    rounds: SortedMap<Round, Option<(MoveKind, Vec<NodeId>)>>,
+    rounds: BTreeMap<Round, Option<(MoveKind, Vec<NodeId>)>>,
     /// The receivers in the latest disturbed round. They often miss the next one too.
     missed: Vec<NodeId>,
 }

@@ -1,12 +1,11 @@
 //! One run: the clients send their requests, and at each point the adversary may move.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::Rules;
 use super::moves::{Attack, Hop, Move, Point, recoveries};
-use ringscope_engine::base::{
-    Duration, EventSeq, MessageId, NodeId, RequestId, SortedMap, VirtualTime, heap_sort,
-};
+use ringscope_engine::base::{Duration, EventSeq, MessageId, NodeId, RequestId, VirtualTime};
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::sim::{Command, Flight, World};
 
@@ -115,7 +114,7 @@ pub struct Run {
     delay: Duration,
     restarts_after_wipe: bool,
     /// How often each message was sent so far, and the number of the last one.
-    sent: SortedMap<(Option<Label>, Hop), usize>,
+    sent: BTreeMap<(Option<Label>, Hop), usize>,
     message: Option<MessageId>,
     /// The copies that the adversary has made. It moves none of them.
     copies: Vec<MessageId>,
@@ -258,7 +257,7 @@ impl Run {
         self.movable.clear();
         let (request, hop) = self.see_message()?;
         let request = self.requests.iter().find(|it| Some(it.id) == request).map(|it| it.label);
-        let count = self.sent.get_or_default((request, hop));
+        let count = self.sent.entry((request, hop)).or_default();
         *count += 1;
         Some(Point::Sent { request, hop, repeat: *count - 1 })
     }
@@ -289,7 +288,7 @@ impl Run {
         let mut moves: Vec<Move> =
             on_messages.chain(point.moves(&self.world, &self.nodes)).collect();
         moves.retain(|it| self.has_left(*it, rules));
-        heap_sort(&mut moves, Ord::cmp);
+        moves.sort();
         moves
     }
 

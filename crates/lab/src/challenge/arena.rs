@@ -1,13 +1,14 @@
 //! The cluster and the clients of a challenge, with or without a fix.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::condition::{NOTHING, stored_value};
 use super::program::{Position, response};
 use super::{Challenge, Program, Remedy, Setup, config};
 use crate::adversary::{Label, Next, Run, Target};
-use ringscope_engine::base::{ClientId, Duration, Error, NodeId, Result, SortedMap};
+use ringscope_engine::base::{ClientId, Duration, Error, NodeId, Result};
 use ringscope_engine::protocol::{Action, Change, ClientRequest, Guard, Part, Transaction};
 use ringscope_engine::sim::{ClusterConfig, Command, TraceMode, World};
 use ringscope_engine::travel::History;
@@ -31,7 +32,7 @@ pub struct Arena {
     /// Whether runs record all that a replay needs.
     is_recorded: bool,
     /// The requests that were parsed, by step and text. Parsing would take most of a run's time.
-    requests: Rc<RefCell<SortedMap<(usize, String), Command>>>,
+    requests: Rc<RefCell<BTreeMap<(usize, String), Command>>>,
 }
 
 impl Arena {

@@ -5,7 +5,7 @@ use super::condition::{NOTHING, evaluate, items_in, subject, values};
 use super::program::{attempts, response};
 use super::{Arena, Outcome};
 use crate::adversary::{Attack, Hop, Move, Point, Run, Target};
-use ringscope_engine::base::{MessageId, VirtualTime, heap_sort};
+use ringscope_engine::base::{MessageId, VirtualTime};
 use ringscope_engine::sim::World;
 
 pub struct Game {
@@ -150,7 +150,7 @@ impl Game {
                 });
             let Some((at, hop)) = likest else { continue };
             attack.push((Point::Turn(at as u16 + 1), made.on_message(hop)));
-            heap_sort(&mut attack, Ord::cmp);
+            attack.sort();
             previous = [own, at];
         }
         attack

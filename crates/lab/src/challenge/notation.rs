@@ -1,7 +1,7 @@
 //! Moves as text, in files and links: `2 delay write A C, 3 crash B`. The number is the turn.
 
 use crate::adversary::{Attack, Hop, Move, Point};
-use ringscope_engine::base::{ClientId, Error, Result, heap_sort};
+use ringscope_engine::base::{ClientId, Error, Result};
 use ringscope_engine::protocol::{Address, MessageKind};
 
 /// `clients` has the names of the clients, whose numbers begin at 1.
@@ -44,7 +44,7 @@ pub fn attack_of(text: &str, clients: &[String]) -> Result<Attack> {
     };
     let moves = text.split(',').filter(|it| !it.trim().is_empty());
     let mut attack = moves.map(read).collect::<Result<Attack>>()?;
-    heap_sort(&mut attack, Ord::cmp);
+    attack.sort();
     Ok(attack)
 }
 

@@ -202,7 +202,7 @@ impl Checker {
             let acknowledged = item.acknowledged.iter().map(|request| self.known(*request));
             let placed = acknowledged.filter(|known| !(known.in_round && known.is_plain_write()));
             let mut stamps: Vec<_> = placed.filter_map(|known| known.stamp).collect();
-            stamps.sort_unstable();
+            stamps.sort();
             for (replaced, request) in &item.replacements {
                 let Some(own) = self.known(*request).stamp else { continue };
                 let after = stamps.partition_point(|stamp| stamp <= replaced);

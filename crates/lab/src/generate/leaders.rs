@@ -19,7 +19,7 @@ pub(super) fn fitting(mut plan: Plan) -> Plan {
     plan.config = ClusterConfig { modes, ..config };
     let longest_pause = Duration(LONGEST_PAUSE * modes.heartbeat.span().0);
     plan.steps.iter_mut().for_each(|step| adapt(step, modes.max_drift() as i32));
-    plan.steps.sort_by_cached_key(|(at, _)| *at);
+    plan.steps.sort_by_key(|(at, _)| *at);
     let (mut before, mut now) = (VirtualTime::ZERO, VirtualTime::ZERO);
     for (at, _) in &mut plan.steps {
         now += at.since(before).min(longest_pause);
@@ -42,7 +42,7 @@ pub(super) fn fitting(mut plan: Plan) -> Plan {
         plan.steps
             .extend(isolation(&mut stream, &plan.config, at).into_iter().filter(|it| it.0 < now));
     }
-    plan.steps.sort_by_cached_key(|(at, _)| *at);
+    plan.steps.sort_by_key(|(at, _)| *at);
     plan
 }
 

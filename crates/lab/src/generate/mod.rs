@@ -80,7 +80,7 @@ impl Plan {
             steps.extend(overload::draw(&config, layout, bounds.ops));
         }
         // A step has hundreds of bytes, and this sort moves each one only once.
-        steps.sort_by_cached_key(|(at, _)| *at);
+        steps.sort_by_key(|(at, _)| *at);
         let heal_at = VirtualTime::ZERO + layout.span + Duration(stream.below(config.timeout.0));
         // A round may write an expired version again. Then the content at an earlier time is
         // unknown, so a plan that reads earlier times has either rounds or expiry.

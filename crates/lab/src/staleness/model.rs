@@ -91,7 +91,7 @@ impl Predictor {
     }
 
     pub fn finish(mut self) -> Prediction {
-        self.waits.sort_unstable();
+        self.waits.sort();
         Prediction(self.waits)
     }
 
@@ -110,7 +110,7 @@ impl Predictor {
             reached.push(stored);
             acked.push(stored + self.leg(*replica, write.coordinator, MessageKind::WriteAck));
         }
-        acked.sort_unstable();
+        acked.sort();
         let committed = acked[usize::from(self.config.w) - 1] + self.reply(write);
 
         let read = self.path(replicas);
@@ -123,7 +123,7 @@ impl Predictor {
             let early = Duration(reached.0.saturating_sub(sent.0 + served.0));
             responses.push((served + back, early));
         }
-        responses.sort_unstable_by_key(|(took, _)| *took);
+        responses.sort_by_key(|(took, _)| *took);
         let counted = &responses[..usize::from(self.config.r)];
         counted.iter().map(|(_, early)| *early).min().expect("R is at least 1")
     }

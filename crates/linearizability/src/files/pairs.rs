@@ -62,7 +62,7 @@ fn times(events: &[Event]) -> Result<Vec<Time>> {
     let spans = || events.iter().filter_map(|event| event.span);
     let mut times: Vec<Time> =
         spans().flat_map(|(start, end)| [Some(start), end]).flatten().collect();
-    times.sort_unstable();
+    times.sort();
     times.dedup();
     match events.iter().find(|event| event.span.is_none()) {
         Some(event) if !times.is_empty() => Err(Mistake {

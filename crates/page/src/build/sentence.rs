@@ -5,7 +5,7 @@ use crate::drawing::labels::shortened;
 use crate::story::Tone;
 use crate::text;
 use crate::text::counts::all;
-use ringscope_engine::base::{NodeId, heap_sort, joined};
+use ringscope_engine::base::{NodeId, joined};
 use ringscope_judge::Verb;
 use ringscope_judge::program::{Call, Line, Value};
 
@@ -55,7 +55,7 @@ pub(super) fn sentence(
     (fact, line, mut nodes): (Fact<'_>, Line, Vec<NodeId>),
     is_decisive: bool,
 ) -> Sentence {
-    heap_sort(&mut nodes, Ord::cmp);
+    nodes.sort();
     let actors = match fact {
         Fact::Asks(node, _) | Fact::Misses(node, _) => node.to_string(),
         _ => joined(&nodes, " "),

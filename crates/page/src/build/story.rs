@@ -1,5 +1,7 @@
 //! A run in sentences. What several nodes do alike in one turn is one sentence.
 
+use std::collections::BTreeMap;
+
 use super::sentence::{Fact, Sentence, sentence};
 use super::values::{Gist, call, carried_by, whole, writers};
 use super::words::{duration, read_by};
@@ -8,7 +10,7 @@ use crate::drawing::labels::shortened;
 use crate::story::Tone;
 use crate::text;
 use crate::text::counts::all;
-use ringscope_engine::base::{Duration, NodeId, SortedMap, VirtualTime, joined};
+use ringscope_engine::base::{Duration, NodeId, VirtualTime, joined};
 use ringscope_engine::protocol::Address;
 use ringscope_judge::program::{Call, Content, Insight, Line, Remark};
 use ringscope_judge::replay::{Event, Message};
@@ -37,8 +39,8 @@ pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
         offered: Vec::new(),
         running: Vec::new(),
         is_decisive: false,
-        readers: SortedMap::default(),
-        written: SortedMap::default(),
+        readers: BTreeMap::new(),
+        written: BTreeMap::new(),
     };
     let (mut turns, mut began): (Vec<Turn>, _) = (Vec::new(), VirtualTime::ZERO);
     for (place, (at, event)) in replay.events.iter().enumerate() {
@@ -46,7 +48,7 @@ pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
             began = *at;
         }
         if replay.events[place.saturating_sub(1)].0 + TURN <= *at {
-            teller.readers = SortedMap::default();
+            teller.readers = BTreeMap::new();
         }
         let silence = at.since(replay.events[place.saturating_sub(1)].0);
         if silence > REST {
@@ -85,9 +87,9 @@ struct Teller<'a> {
     /// Whether the request that breaks a promise has begun, and only its messages can explain it.
     is_decisive: bool,
     /// For each node, the client whose get has caused its last message in this turn.
-    readers: SortedMap<NodeId, Option<&'a str>>,
+    readers: BTreeMap<NodeId, Option<&'a str>>,
     /// What the disks have.
-    written: SortedMap<(NodeId, &'a str), Option<&'a str>>,
+    written: BTreeMap<(NodeId, &'a str), Option<&'a str>>,
 }
 
 impl<'a> Teller<'a> {

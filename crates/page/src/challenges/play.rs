@@ -9,7 +9,7 @@ use crate::ring::scene::Focus;
 use crate::session::selection::Selection;
 use crate::session::{Board, Choice, Cue, Shows};
 use crate::text;
-use ringscope_engine::base::{NodeId, Result, heap_sort};
+use ringscope_engine::base::{NodeId, Result};
 use ringscope_engine::storage::ItemKey;
 use ringscope_lab::adversary::Target;
 use ringscope_lab::challenge::{Arena, Challenge, Game, Remedy, Verdict, attack_of, notation};
@@ -164,7 +164,7 @@ impl Play {
     fn go_to(&mut self, turn: u16) {
         // The order of the clicks within a turn matters for Undo alone.
         let mut attack = self.attack.clone();
-        heap_sort(&mut attack, Ord::cmp);
+        attack.sort();
         let game = Game::at(&self.game.arena, &attack, turn.max(1));
         let begins_step = game.turns.last().is_some_and(|it| !it.steps.is_empty());
         let is_own = self.source == Source::Player;
@@ -239,7 +239,7 @@ impl Play {
             keys.extend(Focus::of(&start, key).entries.into_iter().map(|entry| entry.key));
             keys.push(key.clone());
         }
-        heap_sort(&mut keys, |a, b| a.in_table().cmp(&b.in_table()).then(a.cmp(b)));
+        keys.sort_by(|a, b| a.in_table().cmp(&b.in_table()).then(a.cmp(b)));
         keys.dedup();
         if (2..=MOST_ITEMS).contains(&keys.len()) { keys } else { Vec::new() }
     }

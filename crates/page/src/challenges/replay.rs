@@ -6,7 +6,7 @@
 use super::{Solving, prompt};
 use crate::drawing::clients::is_load;
 use crate::session::{PageSession, Query};
-use ringscope_engine::base::{VirtualTime, heap_sort};
+use ringscope_engine::base::VirtualTime;
 use ringscope_engine::partition::News;
 use ringscope_engine::protocol::{MessageKind, Note};
 use ringscope_engine::sim::{Command, EventKind, World};
@@ -71,7 +71,7 @@ pub(super) fn beats(attempt: &Attempt, from: Option<VirtualTime>) -> Vec<Virtual
     let waits = (span / WAIT_US).min(MOST_WAITS);
     beats.extend((1..=waits).map(|at| VirtualTime(from.0 + span / waits * at)));
     beats.push(world.now());
-    heap_sort(&mut beats, Ord::cmp);
+    beats.sort();
     beats
 }
 

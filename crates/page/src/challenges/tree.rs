@@ -5,7 +5,6 @@ use crate::drawing::picture::{Area, Ink, Picture, Sheet, around};
 use crate::drawing::tree::Branch;
 use crate::session::Choice;
 use crate::text;
-use ringscope_engine::base::heap_sort;
 use ringscope_lab::challenge::puzzle::Hashes;
 
 /// The least widths, in items, that keep the buttons apart on a phone: of a part with a button, of an item
@@ -88,7 +87,7 @@ impl Part {
         let mut buttons = Vec::new();
         let mut places = self.branch(Ink::Plain).draw(&mut sheet, &[""]);
         // The search goes on in the lowest row that has a button.
-        heap_sort(&mut places, |one, other| {
+        places.sort_by(|one, other| {
             (other.number.ilog2(), one.number).cmp(&(one.number.ilog2(), other.number))
         });
         for place in places {

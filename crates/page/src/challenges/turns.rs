@@ -3,7 +3,6 @@
 use super::words::{fault, name};
 use crate::text;
 use crate::text::protocol::message_name;
-use ringscope_engine::base::heap_sort;
 use ringscope_engine::protocol::{MessageKind, Note};
 use ringscope_engine::sim::EventKind;
 use ringscope_lab::challenge::Game;
@@ -24,7 +23,7 @@ pub fn events(game: &Game, at: usize) -> String {
     // Like messages from one node, or like responses to it, share a sentence.
     let group = |hop: &Hop| (hop.kind, if hop.kind.is_reply() { hop.to } else { hop.from });
     let mut messages = if sentences.is_empty() { turn.messages.clone() } else { Vec::new() };
-    heap_sort(&mut messages, |a, b| (group(a), a).cmp(&(group(b), b)));
+    messages.sort_by_key(|it| (group(it), *it));
     for like in messages.chunk_by(|a, b| group(a) == group(b)) {
         let [from, to] = [0, 1].map(|end| {
             let ends = like.iter().map(|hop| name([hop.from, hop.to][end], &program.clients));

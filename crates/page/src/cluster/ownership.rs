@@ -6,7 +6,7 @@ use crate::session::forecast::{Plan, requested_change, title};
 use crate::session::{PageSession, Query};
 use crate::text;
 use crate::text::counts::names;
-use ringscope_engine::base::{ClientId, NodeId, Result, heap_sort};
+use ringscope_engine::base::{ClientId, NodeId, Result};
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::{Change, ChangeStage, PreferenceLists, Swap};
 use ringscope_engine::sim::World;
@@ -188,7 +188,7 @@ impl ChangeInProgress {
 
     pub fn words(&self) -> String {
         let mut owners: Vec<NodeId> = self.stretches.iter().map(|it| it.swap.joins).collect();
-        heap_sort(&mut owners, NodeId::cmp);
+        owners.sort();
         owners.dedup();
         let new = names(&owners);
         let [there, all] = self.items();

@@ -188,11 +188,11 @@ run 10s
             let answer = session.run_script(&format!("scan Music at={}us\n---\n", at.0)).unwrap();
             let mut scanned: Vec<&str> =
                 answer.lines().filter(|line| line.starts_with('{')).collect();
-            scanned.sort_unstable();
+            scanned.sort();
             let lives = past.lives.iter().filter_map(|history| history.at(at));
             let mut recorded_items: Vec<String> = lives.map(|item| item.to_json()).collect();
             recorded_items.push(r#"{"id":"early","n":0}"#.to_owned());
-            recorded_items.sort_unstable();
+            recorded_items.sort();
             assert_eq!(recorded_items, scanned, "as of {at}");
             assert_eq!(past.items_at(at), scanned.len());
         }

@@ -1,6 +1,6 @@
 //! The clients that the ring or the stage shows.
 
-use ringscope_engine::base::{ClientId, heap_sort};
+use ringscope_engine::base::ClientId;
 
 const MOST_DRAWN: usize = 4;
 
@@ -29,7 +29,7 @@ impl Clients {
                 drawn.count += 1;
             }
         }
-        heap_sort(&mut drawn.ids[..drawn.count], ClientId::cmp);
+        drawn.ids[..drawn.count].sort();
         Self { count: drawn.count.max(1), ..drawn }
     }
 

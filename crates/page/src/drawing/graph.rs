@@ -3,7 +3,6 @@
 use super::geometry::Point;
 use super::picture::{Area, End, Ink, Sheet, around};
 use super::strokes::Pen;
-use ringscope_engine::base::heap_sort;
 
 /// The width that an arrow takes in a row which it only passes.
 const PASSAGE: f64 = 16.0;
@@ -88,7 +87,7 @@ impl Graph {
             let from = Vec::from_iter(self.sources(slot, above).map(|it| middle(it.area) as usize));
             (from.iter().sum::<usize>() / from.len().max(1), slot.version, slot.parent)
         };
-        heap_sort(&mut slots, |one, other| rank(one).cmp(&rank(other)));
+        slots.sort_by_key(rank);
         let passages = slots.iter().filter(|it| it.parent.is_some()).count();
         let column = (width - PASSAGE * passages as f64) / (slots.len() - passages) as f64;
         let column = if passages > 0 { column.min(self.card[0] + 2.0 * BETWEEN) } else { column };

@@ -3,7 +3,7 @@
 use super::names::join_names;
 use super::{DEGREES, RingNames};
 use crate::text;
-use ringscope_engine::base::{Error, NodeId, Result, heap_sort, joined, quoted};
+use ringscope_engine::base::{Error, NodeId, Result, joined, quoted};
 use ringscope_engine::ring::{MOST_NODES, NodeTokens, Positions, Ring, Vnode, Zone};
 
 /// In characters. A longer name would have no room in a picture.
@@ -50,7 +50,7 @@ impl Nodes {
     pub fn of(ring: &Ring, names: RingNames, has_zones: bool) -> Self {
         let numbered = |it: &Vnode| Some((it.node, it.token.numbered()?.0));
         let mut tokens = Vec::from_iter(ring.vnodes().iter().filter_map(numbered));
-        heap_sort(&mut tokens, Ord::cmp);
+        tokens.sort();
         let zones = if has_zones { ring.zones().to_vec() } else { Vec::new() };
         Self { names, tokens, zones, zone_count: None }
     }
@@ -285,7 +285,7 @@ fn sort_letters(nodes: &mut [Written]) {
     };
     if nodes.iter().all(|it| letter(it).is_some()) {
         nodes.iter_mut().for_each(|it| it.0.make_ascii_uppercase());
-        heap_sort(nodes, |one, other| (one.0.len(), &one.0).cmp(&(other.0.len(), &other.0)));
+        nodes.sort_by(|one, other| (one.0.len(), &one.0).cmp(&(other.0.len(), &other.0)));
     }
 }
 
@@ -309,7 +309,7 @@ fn tokens_of(nodes: &[Written]) -> Result<Vec<(NodeId, u32)>> {
         // The engine recognises a separator of thousands, as in `1,000`.
         format!("A:{}", words.join(",")).parse::<NodeTokens>()?;
     }
-    heap_sort(&mut tokens, |one, other| (one.1, one.0).cmp(&(other.1, other.0)));
+    tokens.sort_by_key(|it| (it.1, it.0));
     if let Some([(one, position), (other, _)]) = tokens.windows(2).find(|it| it[0].1 == it[1].1) {
         let [one, other] = [one, other].map(|it| &nodes[it.index()].0);
         return Err(Error::invalid(text!(
@@ -319,7 +319,7 @@ fn tokens_of(nodes: &[Written]) -> Result<Vec<(NodeId, u32)>> {
             other
         )));
     }
-    heap_sort(&mut tokens, Ord::cmp);
+    tokens.sort();
     Ok(tokens)
 }
 

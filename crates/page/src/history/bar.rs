@@ -127,7 +127,7 @@ fn knots(branch: &Branch, start: (EventSeq, VirtualTime), is_at_end: bool) -> Ve
     let end = (branch.end.events, branch.end.at);
     let mut places: Vec<(EventSeq, VirtualTime)> =
         std::iter::once(start).chain(branch.line_places()).chain(named).chain(pauses).collect();
-    ringscope_engine::base::heap_sort(&mut places, |a, b| (a.1, a.0).cmp(&(b.1, b.0)));
+    places.sort_by_key(|it| (it.1, it.0));
     places.push(end);
     places.dedup_by(|next, before| next.1 == before.1);
     let pauses = branch.pauses();
@@ -176,7 +176,7 @@ fn ticks(
         is_past: event < now,
     };
     let mut ticks: Vec<Tick> = lines.chain(marks).map(tick).collect();
-    ringscope_engine::base::heap_sort(&mut ticks, |a, b| a.event.cmp(&b.event));
+    ticks.sort_by_key(|it| it.event);
     ticks.drain(..ticks.len().saturating_sub(MAX_MARKS));
     ticks
 }

@@ -1,15 +1,17 @@
 //! The judge's verdicts on the code of submissions. The judge runs in a worker or in Node, so the caller
 //! fetches the verdicts that a submission needs, and then lets the gradebook add it.
 
+use std::collections::BTreeMap;
+
 use super::{Assignment, Mark, Point, Submission, Task, code_in, damaged};
 use crate::build::words;
 use crate::text;
-use ringscope_engine::base::{Digest, Result, SortedMap};
+use ringscope_engine::base::{Digest, Result};
 use ringscope_judge::{self as judge, Job, LevelFile, Verdict};
 
 /// Why each program has not passed. Many students hand in the same one.
 #[derive(Default)]
-pub struct Attacks(SortedMap<[u8; 16], Option<String>>);
+pub struct Attacks(BTreeMap<[u8; 16], Option<String>>);
 
 fn key(job: &Job) -> [u8; 16] {
     Digest::of_parts(&[&Digest::of(job.level.as_bytes()).0, job.code.as_bytes()]).0

@@ -3,11 +3,13 @@
 //! Right answers are often equal, and so are the runs that a lesson's buttons make. Such work is named only
 //! if it also has the same typed name.
 
+use std::collections::BTreeMap;
+
 use super::{Content, Gradebook, Mark, Marks, Point, Row, code_in};
 use crate::lessons::progress::needs_playground;
 use crate::share::Run;
 use crate::text;
-use ringscope_engine::base::{Digest, SortedMap, joined};
+use ringscope_engine::base::{Digest, joined};
 use ringscope_scenario::lesson::Lesson;
 use ringscope_scenario::parse;
 
@@ -50,14 +52,14 @@ impl Gradebook {
     /// Returns the groups of students with equal work. Each student has the index of a row in it.
     pub(super) fn equal_work(&self) -> Vec<Vec<usize>> {
         let digests: Vec<_> = self.rows.iter().map(|row| self.digest_of_work(row)).collect();
-        let mut personal = SortedMap::default();
+        let mut personal = BTreeMap::new();
         for (digest, _) in digests.iter().zip(&self.rows).filter(|it| it.1.is_personal) {
             personal.insert(*digest, ());
         }
-        let mut groups = SortedMap::<_, Vec<usize>>::default();
+        let mut groups = BTreeMap::<_, Vec<usize>>::new();
         for (at, (row, digest)) in self.rows.iter().zip(digests).enumerate() {
             let name = (!personal.contains_key(&digest)).then(|| row.submission.identity());
-            let group = groups.get_or_default((digest, name));
+            let group = groups.entry((digest, name)).or_default();
             // The rows of one student follow each other.
             if group.last().is_none_or(|last| self.rows[*last].key != row.key) {
                 group.push(at);

@@ -1,5 +1,7 @@
 //! The grades of all students, and their most frequent wrong answers and mistakes.
 
+use std::collections::BTreeMap;
+
 use super::assignment::identity;
 use super::equal_work::is_personal;
 use super::names::is_typed;
@@ -8,7 +10,7 @@ use super::{
 };
 use crate::practice::Mistake;
 use crate::text;
-use ringscope_engine::base::{Digest, Error, Result, SortedMap, heap_sort};
+use ringscope_engine::base::{Digest, Error, Result};
 use ringscope_files::write_for_spreadsheet;
 
 /// The number of wrong answers that are listed, and of mistakes.
@@ -23,9 +25,9 @@ pub struct Gradebook {
     pub attacks: Attacks,
     grader: Grader,
     /// Why the solution of a task fails, if it does, by the digest of the task's text with a student's values.
-    flaws: SortedMap<[u8; 16], Option<String>>,
+    flaws: BTreeMap<[u8; 16], Option<String>>,
     /// How often a wrong answer was given, by the numbers of its task and question.
-    wrong: SortedMap<(usize, usize, String), usize>,
+    wrong: BTreeMap<(usize, usize, String), usize>,
 }
 
 pub struct Row {
@@ -201,7 +203,10 @@ impl Gradebook {
                         let words = submission
                             .given(&task.name, *point)
                             .and_then(|it| content.words(*point, it));
-                        *self.wrong.get_or_default((at, question, words.unwrap_or_default())) += 1;
+                        *self
+                            .wrong
+                            .entry((at, question, words.unwrap_or_default()))
+                            .or_default() += 1;
                         continue;
                     }
                     (Mark::Wrong | Mark::Attempted, _) => text!("the replay does not reach it"),
@@ -217,7 +222,7 @@ impl Gradebook {
     /// The most frequent one is first. A question has the first of its varying values.
     pub fn wrong_answers(&self) -> Vec<WrongAnswer> {
         let mut all: Vec<_> = self.wrong.iter().collect();
-        heap_sort(&mut all, |a, b| b.1.cmp(a.1).then(a.0.cmp(b.0)));
+        all.sort_by(|a, b| b.1.cmp(a.1).then(a.0.cmp(b.0)));
         let listed =
             all.into_iter().take(LISTED).filter_map(|((task, question, answer), count)| {
                 let task = &self.assignment.tasks[*task];
@@ -237,18 +242,18 @@ impl Gradebook {
 
     /// The most frequent typical mistakes in exercises. A student counts once for each.
     pub fn mistakes(&self) -> Vec<FrequentMistake> {
-        let mut counts = SortedMap::<(usize, Mistake), usize>::default();
+        let mut counts = BTreeMap::<(usize, Mistake), usize>::new();
         for rows in self.rows.chunk_by(|one, next| one.key == next.key) {
-            let mut own = SortedMap::default();
+            let mut own = BTreeMap::new();
             for (task, record) in rows.iter().flat_map(|it| it.records.iter().enumerate()) {
                 for mistake in record.attempts.iter().flat_map(|it| it.0.mistakes()) {
                     own.insert((task, mistake), ());
                 }
             }
-            own.keys().for_each(|it| *counts.get_or_default(*it) += 1);
+            own.keys().for_each(|it| *counts.entry(*it).or_default() += 1);
         }
         let mut all: Vec<_> = counts.iter().collect();
-        heap_sort(&mut all, |a, b| b.1.cmp(a.1).then(a.0.cmp(b.0)));
+        all.sort_by(|a, b| b.1.cmp(a.1).then(a.0.cmp(b.0)));
         let listed = |(&(task, mistake), &students): (&(usize, Mistake), &usize)| FrequentMistake {
             students,
             task: self.assignment.tasks[task].name.clone(),

@@ -1,12 +1,13 @@
 //! Marks the answers and proofs of a submission.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::submission::OMITTED;
 use super::tries::Examiner;
 use super::variant::Variant;
 use super::{Assignment, Point, Submission, Task};
-use ringscope_engine::base::{Digest, Result, SortedMap};
+use ringscope_engine::base::{Digest, Result};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Mark {
@@ -36,9 +37,9 @@ pub fn score(marks: &Marks) -> usize {
 
 /// Remembers its marks, since many students give the same answers and runs.
 pub struct Grader {
-    known: SortedMap<[u8; 16], Mark>,
+    known: BTreeMap<[u8; 16], Mark>,
     /// The latest variant of each task, by the task's name.
-    variants: SortedMap<String, Rc<Variant>>,
+    variants: BTreeMap<String, Rc<Variant>>,
     any_answer: bool,
     pub(super) examiner: Examiner,
 }
@@ -46,8 +47,8 @@ pub struct Grader {
 impl Grader {
     pub fn new(assignment: &Assignment) -> Self {
         Self {
-            known: SortedMap::default(),
-            variants: SortedMap::default(),
+            known: BTreeMap::new(),
+            variants: BTreeMap::new(),
             any_answer: assignment.any_answer,
             examiner: Examiner::new(assignment),
         }

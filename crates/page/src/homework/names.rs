@@ -3,7 +3,7 @@
 //! Course systems remove signs from a path, and file systems differ in how they write accents. A zip
 //! program or a spreadsheet can also garble all letters that are not ASCII.
 
-use ringscope_engine::base::{heap_sort, joined};
+use ringscope_engine::base::joined;
 use unicode_normalization::char::decompose_canonical;
 
 /// The signs that Moodle removes from a path: `PARAM_FILE` in `lib/moodlelib.php`.
@@ -50,7 +50,7 @@ pub(super) fn words(text: &str) -> String {
 pub(super) fn is_typed(in_path: &str, typed: &str) -> bool {
     let sorted = |letters: String| {
         let mut all: Vec<char> = letters.chars().collect();
-        heap_sort(&mut all, Ord::cmp);
+        all.sort();
         all
     };
     sorted(letters(in_path)) == sorted(letters(typed))
@@ -72,7 +72,7 @@ pub(super) fn share_group(one: &str, other: &str) -> bool {
 pub(super) fn of_person(name: &str) -> String {
     let name = name.split(" (").next().unwrap_or_default();
     let mut words: Vec<String> = name.split([' ', ',', '\u{a0}']).map(letters).collect();
-    heap_sort(&mut words, Ord::cmp);
+    words.sort();
     words.concat()
 }
 

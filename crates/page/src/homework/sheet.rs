@@ -5,11 +5,13 @@
 //! | Moodle | the grading worksheet of one assignment | `mod/assign/gradingtable.php`, `feedback/offline` |
 //! | Canvas | the export of the gradebook | `lib/gradebook_exporter.rb`, `gradebook_importer.rb` |
 
+use std::collections::BTreeMap;
+
 use super::names::{self, Likeness, words};
 use super::sender::{Sender, System};
 use super::{Gradebook, Row};
 use crate::text;
-use ringscope_engine::base::{Error, Result, SortedMap, joined};
+use ringscope_engine::base::{Error, Result, joined};
 use ringscope_files::{read_cells, write_cells};
 
 // Moodle writes its headings in the user's language. These are the English and the German ones.
@@ -38,11 +40,11 @@ pub struct Sheet {
     head: Vec<String>,
     lines: Vec<Vec<String>>,
     /// The places of each student's lines; usually one.
-    by_id: SortedMap<String, Vec<usize>>,
+    by_id: BTreeMap<String, Vec<usize>>,
     /// Those of each group's members: by the same name, and by a similar one.
-    by_group: [SortedMap<String, Vec<usize>>; 2],
+    by_group: [BTreeMap<String, Vec<usize>>; 2],
     /// Those of the students with each name or login.
-    by_name: SortedMap<String, Vec<usize>>,
+    by_name: BTreeMap<String, Vec<usize>>,
     /// The place of Canvas's line with the maximum of each column.
     maxima: Option<usize>,
 }
@@ -119,7 +121,7 @@ impl Sheet {
         for at in 0..sheet.lines.len() {
             let id = sheet.cell(at, ID).trim_start_matches(|it: char| !it.is_ascii_digit());
             if !id.is_empty() {
-                sheet.by_id.get_or_default(id.to_owned()).push(at);
+                sheet.by_id.entry(id.to_owned()).or_default().push(at);
                 sheet.add_to_group(at);
                 sheet.add_names(at);
             } else if sheet.lines[at].iter().any(|it| is_among(it, &["points possible"])) {
@@ -136,7 +138,7 @@ impl Sheet {
             .map(|likeness| names::of_group(self.cell(line, GROUP), likeness));
         for (groups, key) in self.by_group.iter_mut().zip(keys) {
             if !key.trim().is_empty() {
-                groups.get_or_default(key).push(line);
+                groups.entry(key).or_default().push(line);
             }
         }
     }
@@ -145,7 +147,7 @@ impl Sheet {
         let logins = LOGINS.iter().map(|it| names::of_person(self.cell(line, &[it])));
         let keys: Vec<String> = logins.chain([names::of_person(&self.name(line))]).collect();
         for key in keys.into_iter().filter(|it| !it.is_empty()) {
-            self.by_name.get_or_default(key).push(line);
+            self.by_name.entry(key).or_default().push(line);
         }
     }
 

@@ -1,5 +1,6 @@
 //! A student's work: it is checked, counted and stored after each answer, goal and star.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{
@@ -9,7 +10,7 @@ use crate::lessons::TaskId;
 use crate::practice::Attempt;
 use crate::storage::TextStorage;
 use crate::text;
-use ringscope_engine::base::{Error, Result, SortedMap};
+use ringscope_engine::base::{Error, Result};
 use ringscope_judge::LevelFile;
 
 pub struct Student {
@@ -24,7 +25,7 @@ pub struct Student {
     pub(super) storage: Option<Box<dyn TextStorage>>,
     pub(super) grader: Grader,
     /// The drafts of this visit, by their task.
-    pub(super) begun: SortedMap<usize, Attempt>,
+    pub(super) begun: BTreeMap<usize, Attempt>,
     /// The random number of the browser that the work has come from, by a file or a course system.
     pub(super) draw_elsewhere: Option<u32>,
 }

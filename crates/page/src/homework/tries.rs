@@ -3,13 +3,14 @@
 //! The student's name and a random number choose the lines, so a second browser shows other ones. A try
 //! has a digest of the name and the line. Under another name, or for another line, it earns nothing.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
 use super::{Assignment, Mark, Marks, Point, Pool, Submission, Task};
 use crate::practice::{Attempt, Exercise, Reply};
-use ringscope_engine::base::{Digest, Result, SortedMap};
+use ringscope_engine::base::{Digest, Result};
 
 pub const MOST_TRIES: usize = 10;
 const TRIES: usize = 3;
@@ -106,13 +107,13 @@ pub(super) enum Checked {
 
 /// Remembers the exercises that it has read, since students share the lines of a pool.
 pub(super) struct Examiner {
-    exercises: SortedMap<String, Rc<Exercise>>,
+    exercises: BTreeMap<String, Rc<Exercise>>,
     tries: usize,
 }
 
 impl Examiner {
     pub fn new(assignment: &Assignment) -> Self {
-        Self { exercises: SortedMap::default(), tries: assignment.tries() }
+        Self { exercises: BTreeMap::new(), tries: assignment.tries() }
     }
 
     /// Returns the exercise of a student after so many `earlier` tries.

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use crate::story::Story;
-use ringscope_engine::base::{ClientId, EventSeq, NodeId, VirtualTime, heap_sort};
+use ringscope_engine::base::{ClientId, EventSeq, NodeId, VirtualTime};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::Item;
 use ringscope_engine::protocol::{Action, Answer, Cause, Note};
@@ -71,7 +71,7 @@ pub struct ItemLog {
 impl ItemLog {
     /// `seen` has versions that nodes hold or held, in any order.
     pub fn new(key: ItemKey, mut seen: Vec<Version>) -> Self {
-        heap_sort(&mut seen, |a, b| a.stamp.cmp(&b.stamp));
+        seen.sort_by_key(|it| it.stamp);
         seen.dedup_by_key(|version| version.stamp);
         let (requests, changes, written, repeated) = Default::default();
         Self {

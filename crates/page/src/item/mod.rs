@@ -14,7 +14,7 @@ pub use values::{Value, Values};
 
 use crate::story::{Status, Story, Tone, VerdictValues};
 use crate::text;
-use ringscope_engine::base::{Date, Duration, EventSeq, NodeId, heap_sort};
+use ringscope_engine::base::{Date, Duration, EventSeq, NodeId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Expiry, Item, TableName};
 use ringscope_engine::expiry::{expires_at, is_expired};
@@ -289,5 +289,5 @@ impl EventIndex {
 /// Sorts keys by their positions, so that those at position 0 come first.
 pub(crate) fn sort_by_position(keys: &mut [&ItemKey], positions: Positions) {
     let order = |key: &ItemKey| positions.of(key.position);
-    heap_sort(keys, |one, other| order(one).cmp(&order(other)).then(one.key().cmp(other.key())));
+    keys.sort_by(|one, other| order(one).cmp(&order(other)).then(one.key().cmp(other.key())));
 }

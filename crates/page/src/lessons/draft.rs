@@ -1,7 +1,6 @@
 //! A lesson in the editor: its mistakes, the result of its solution, and events for its goals.
 
 use crate::text;
-use ringscope_engine::base::heap_sort;
 use ringscope_lab::challenge::File;
 use ringscope_scenario::lesson::{Lesson, Mistake, Standing, rehearse};
 
@@ -30,7 +29,7 @@ impl Draft {
             false => Lesson::parse(text).map(|it| Self { lesson: Some(it), ..Self::default() }),
         };
         let draft = read.unwrap_or_else(|mut mistakes| {
-            heap_sort(&mut mistakes, |a, b| a.line.cmp(&b.line));
+            mistakes.sort_by_key(|it| it.line);
             Self { mistakes, ..Self::default() }
         });
         Self { warnings: super::slips(text), ..draft }

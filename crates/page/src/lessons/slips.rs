@@ -3,7 +3,6 @@
 use pulldown_cmark::{Event, Options, Parser, TextMergeWithOffset};
 
 use super::Origin;
-use ringscope_engine::base::heap_sort;
 use ringscope_lab::challenge::File;
 use ringscope_scenario::lesson::{Block, Expected, ExpectedEvent, Lesson, Mistake, varied};
 
@@ -26,7 +25,7 @@ pub fn slips(text: &str) -> Vec<Mistake> {
         Mistake { line: from + below.unwrap_or(0), what: format!("warning: {written} {what}") }
     };
     let mut warnings: Vec<Mistake> = found.into_iter().map(warning).collect();
-    heap_sort(&mut warnings, |a, b| (a.line, &a.what).cmp(&(b.line, &b.what)));
+    warnings.sort_by(|one, other| (one.line, &one.what).cmp(&(other.line, &other.what)));
     warnings.dedup();
     warnings
 }

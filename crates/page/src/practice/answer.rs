@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::clock;
 use crate::text;
-use ringscope_engine::base::{heap_sort, joined, tenths};
+use ringscope_engine::base::{joined, tenths};
 use ringscope_syntax::ascii_digits;
 
 /// A part of an answer, which is right or wrong as a whole.
@@ -54,7 +54,7 @@ impl Part {
         mut right: Vec<usize>,
     ) -> Self {
         if choice.count.is_none() {
-            heap_sort(&mut right, usize::cmp);
+            right.sort();
         }
         Self::new(label, Input::Choice(choice), Reply::Chosen(right))
     }
@@ -160,7 +160,7 @@ impl Choice {
             _ => chosen.push(option),
         }
         if self.count.is_none() {
-            heap_sort(&mut chosen, usize::cmp);
+            chosen.sort();
         }
         if chosen.is_empty() { Reply::Missing } else { Reply::Chosen(chosen) }
     }

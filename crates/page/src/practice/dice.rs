@@ -1,6 +1,6 @@
 //! The random numbers from which an exercise is drawn.
 
-use ringscope_engine::base::{RandomStream, heap_sort};
+use ringscope_engine::base::RandomStream;
 
 pub struct Dice {
     stream: RandomStream,
@@ -56,7 +56,7 @@ impl Dice {
     pub fn some(&mut self, count: usize, bound: usize) -> Vec<usize> {
         let mut some = self.order(bound);
         some.truncate(count);
-        heap_sort(&mut some, usize::cmp);
+        some.sort();
         some
     }
 }

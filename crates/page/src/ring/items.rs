@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::item::{count_on, stored_items};
 use crate::load::hottest;
 use crate::session::{PageSession, Query};
-use ringscope_engine::base::{NodeId, heap_sort};
+use ringscope_engine::base::NodeId;
 use ringscope_engine::expiry::is_expired;
 use ringscope_engine::ring::Token;
 use ringscope_engine::sim::World;
@@ -61,7 +61,7 @@ impl Items {
             let dropped_bits = live.max(32).ilog2() - 5;
             return Self::Many(live >> dropped_bits << dropped_bits);
         }
-        heap_sort(&mut stored, |a, b| a.1.cmp(b.1));
+        stored.sort_by(|a, b| a.1.cmp(b.1));
         let mut dots: Vec<Dot> = Vec::new();
         for copies in stored.chunk_by(|a, b| a.1 == b.1) {
             let (key, state) = (copies[0].1, state_of(world, copies));

@@ -24,7 +24,7 @@ use crate::drawing::geometry::{
 };
 use crate::drawing::labels::Placer;
 use crate::drawing::seats::Seats;
-use ringscope_engine::base::{ClientId, NodeId, heap_sort};
+use ringscope_engine::base::{ClientId, NodeId};
 use ringscope_engine::protocol::{Address, Capability};
 use ringscope_engine::ring::{Positions, Token};
 
@@ -206,7 +206,7 @@ impl Layout {
     pub fn clockwise(&self) -> Vec<usize> {
         let mut seats: Vec<usize> = (0..self.nodes.len()).collect();
         let key = |seat: &usize| (self.nodes[*seat].turn.to_bits(), *seat);
-        heap_sort(&mut seats, |a, b| key(a).cmp(&key(b)));
+        seats.sort_by_key(key);
         seats
     }
 

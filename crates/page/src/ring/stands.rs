@@ -10,7 +10,6 @@
 use super::scene::Scene;
 use crate::drawing::geometry::{DETAILED_NODES, node_turn};
 use crate::drawing::seats::Seats;
-use ringscope_engine::base::heap_sort;
 use ringscope_engine::ring::{Verdict, Vnode};
 
 /// How far the box of a replica can be pushed from its token, in turns.
@@ -50,7 +49,7 @@ pub(super) fn choose(scene: &Scene, seats: Seats) -> Vec<Stand> {
     // Nodes with few tokens choose first, and those without any last.
     let mut order: Vec<usize> = (0..count).collect();
     let key = |seat: &usize| (choices[*seat].len().wrapping_sub(1), *seat);
-    heap_sort(&mut order, |one, other| key(one).cmp(&key(other)));
+    order.sort_by_key(key);
     let anywhere: Vec<f64> = (0..ANGLES).map(|at| node_turn(at, ANGLES)).collect();
     let mut stands = vec![Stand { turn: 0.0, token: None }; count];
     for seat in order {

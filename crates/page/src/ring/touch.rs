@@ -9,7 +9,7 @@ use crate::item::{count_on, stored_items};
 use crate::session::{PageSession, Query};
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::base::{NodeId, heap_sort, tenths};
+use ringscope_engine::base::{NodeId, tenths};
 use ringscope_engine::partition::Partition;
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::{PreferenceLists, Ring, Token};
@@ -44,7 +44,7 @@ impl Span {
     pub fn of_new_replicas(before: &PreferenceLists, after: &PreferenceLists) -> Vec<Self> {
         let both = before.ring().vnodes().iter().chain(after.ring().vnodes());
         let mut ends = Vec::from_iter(both.map(|it| it.token));
-        heap_sort(&mut ends, Token::cmp);
+        ends.sort();
         ends.dedup();
         let span = |(from, to): (&Token, &Token)| {
             let node = *after.at(*to).iter().find(|node| !before.at(*to).contains(node))?;

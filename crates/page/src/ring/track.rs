@@ -3,7 +3,6 @@
 use super::boxes::Form;
 use crate::drawing::geometry::{CENTRE, Point, Rect, at_turn, turn_of};
 use crate::drawing::labels::Placer;
-use ringscope_engine::base::heap_sort;
 
 /// The space between two boxes, and between a box and the band.
 pub const GAP: f64 = 7.0;
@@ -85,7 +84,7 @@ impl Track {
         }
         let mut order: Vec<usize> = (0..count).collect();
         let key = |at: &usize| (-(wishes[*at].1[0] * wishes[*at].1[1]) as i32, *at);
-        heap_sort(&mut order, |a, b| key(a).cmp(&key(b)));
+        order.sort_by_key(key);
         for at in order {
             rects[at] = self.free(wishes[at], form, &taken)?;
             taken.add(rects[at]);

@@ -4,13 +4,12 @@ use super::scene::Scene;
 use crate::drawing::picture::Offer;
 use crate::given_ring::RingNames;
 use crate::text;
-use ringscope_engine::base::heap_sort;
 use ringscope_engine::ring::Zone;
 
 /// Returns the zones of the nodes, each with whether all its nodes are down. Empty if there is only one.
 pub fn of(scene: &Scene) -> Vec<(Zone, bool)> {
     let mut all = Vec::from_iter(scene.seated().map(|it| (it.zone, !it.up)));
-    heap_sort(&mut all, Ord::cmp);
+    all.sort();
     all.dedup_by_key(|it| it.0);
     if all.len() > 1 { all } else { Vec::new() }
 }

@@ -3,7 +3,7 @@
 use crate::item::stored_items;
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::base::{Result, heap_sort, tenths};
+use ringscope_engine::base::{Result, tenths};
 use ringscope_engine::ring::{Bound, Change, Forecast, OperatorRequest, PreferenceLists, Token};
 use ringscope_engine::sim::{Command, World};
 
@@ -33,7 +33,7 @@ impl Plan {
         let (moved, bound) = (forecast.moved, forecast.bound);
         let tokens = forecast.ends().map(|lists| lists.ring().vnodes());
         let mut tokens: Vec<Token> = tokens.into_iter().flatten().map(|it| it.token).collect();
-        heap_sort(&mut tokens, Token::cmp);
+        tokens.sort();
         tokens.dedup();
         let ranges = tokens.iter().filter(|token| forecast.moves_at(**token) > 0).count();
         Self { moved, copies: [0; 2], ranges, steps: forecast.lists.len() - 1, bound }
@@ -80,7 +80,7 @@ pub(crate) fn positions(world: &World) -> Vec<Token> {
     let live = stored_items(world).filter(|(.., held)| held.live().next().is_some());
     let mut items: Vec<(Token, u64)> =
         live.map(|(_, key, _)| (key.position, key.sort_hash())).collect();
-    heap_sort(&mut items, Ord::cmp);
+    items.sort();
     items.dedup();
     items.iter().map(|(position, _)| *position).collect()
 }

@@ -58,6 +58,7 @@ mod travel;
 mod waiting;
 mod work;
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 pub use action::{Action, Cue};
@@ -80,7 +81,7 @@ use crate::item::Failover;
 use crate::story::Story;
 use motion::AlteredMessages;
 use pace::Pace;
-use ringscope_engine::base::{Duration, EventSeq, RequestId, SortedMap};
+use ringscope_engine::base::{Duration, EventSeq, RequestId};
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::partition::{Partition, PartitionId};
 use ringscope_engine::protocol::Capability;
@@ -129,9 +130,9 @@ pub struct PageSession {
     pub transcript: Transcript,
     loading: loading::Loading,
     /// For each branch, the event up to which the command history has been written.
-    logged_until: SortedMap<BranchId, EventSeq>,
+    logged_until: BTreeMap<BranchId, EventSeq>,
     /// For each branch that was shown, the names of its tables.
-    tables_of: SortedMap<BranchId, Vec<String>>,
+    tables_of: BTreeMap<BranchId, Vec<String>>,
     /// The last comparison of two branches.
     comparison: Option<Rc<Comparison>>,
     /// Whether the run is linearizable, as checked last.
@@ -171,8 +172,8 @@ impl PageSession {
             offers_undo: false,
             work: work::Work::default(),
             following: following::Following::default(),
-            logged_until: SortedMap::default(),
-            tables_of: SortedMap::default(),
+            logged_until: BTreeMap::new(),
+            tables_of: BTreeMap::new(),
             cursor_us: world.now().0 as f64,
             history: History::new(world, Keep::PAGE),
             playing: true,

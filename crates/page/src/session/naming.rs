@@ -4,19 +4,20 @@
 //! A branch has the names of all its nodes, also of those that join after the cursor. A fork keeps the names of
 //! the nodes that it has, so two branches can give their fifth node different names.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::forecast::requested_change;
 use super::{PageSession, Query};
 use crate::given_ring::RingNames;
-use ringscope_engine::base::{RequestId, Result, SortedMap};
+use ringscope_engine::base::{RequestId, Result};
 use ringscope_engine::ring::Layout;
 use ringscope_engine::sim::Command;
 use ringscope_engine::travel::BranchId;
 
 #[derive(Default)]
 pub(super) struct Naming {
-    of_branch: SortedMap<BranchId, Rc<RingNames>>,
+    of_branch: BTreeMap<BranchId, Rc<RingNames>>,
     /// Those of the current branch.
     shown: Rc<RingNames>,
     /// The names for the next new cluster, if that has this layout.

@@ -2,7 +2,7 @@
 
 use super::traffic;
 use crate::{later, text};
-use ringscope_engine::base::{Duration, heap_sort};
+use ringscope_engine::base::Duration;
 use ringscope_engine::sim::{NetworkPreset, World};
 
 /// Time that a typical message takes on screen at normal speed, in milliseconds.
@@ -111,7 +111,7 @@ impl Pace {
             Speed::Max => u64::MAX,
             speed => Pace { speed: *speed, ..*self }.virtual_us(1_000.0) as u64,
         };
-        heap_sort(&mut speeds, |a, b| us(a).cmp(&us(b)));
+        speeds.sort_by_key(us);
         speeds
     }
 

@@ -25,7 +25,7 @@ impl PageSession {
         let branch = self.history.branch().id;
         if self.history.is_at_end() || self.tables_of.get(&branch).is_none() {
             let names = self.history.world().tables().map(|it| it.name.to_string());
-            *self.tables_of.get_or_default(branch) = names.collect();
+            *self.tables_of.entry(branch).or_default() = names.collect();
         }
     }
 

@@ -6,7 +6,7 @@ use super::requests::STORIES_KEPT;
 use super::selection::selection;
 use crate::story::Story;
 use crate::text;
-use ringscope_engine::base::{EventSeq, Result, VirtualTime, heap_sort};
+use ringscope_engine::base::{EventSeq, Result, VirtualTime};
 use ringscope_engine::sim::{Command, RunStep, World};
 use ringscope_engine::travel::{BranchId, History, Target};
 use ringscope_scenario::{self as scenario, Line};
@@ -262,6 +262,6 @@ impl PageSession {
         altered_messages.forget(self.world().now());
         self.altered_messages = altered_messages;
         self.requests.stories.append(&mut stories);
-        heap_sort(&mut self.requests.stories, |a, b| a.request.cmp(&b.request));
+        self.requests.stories.sort_by_key(|it| it.request);
     }
 }

@@ -157,7 +157,7 @@ fn answer_text(answer: &Answer) -> String {
         Answer::Read { item, .. } => list("read", [item_text(item)]),
         Answer::Siblings { items, .. } => {
             let mut items: Vec<String> = items.iter().map(|it| it.1.to_dynamodb_json()).collect();
-            ringscope_engine::base::heap_sort(&mut items, |a, b| a.cmp(b));
+            items.sort();
             list("siblings", items)
         }
         Answer::Failed(failure) => format!("failed {}", failure_name(*failure)),

@@ -8,7 +8,7 @@ use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Ink, Picture, Sheet, around, band, overhang, width_of};
 use crate::session::PageSession;
 use crate::text;
-use ringscope_engine::base::{Duration, NodeId, heap_sort, tenths};
+use ringscope_engine::base::{Duration, NodeId, tenths};
 use ringscope_engine::protocol::{Phi, THRESHOLD};
 use ringscope_engine::sim::NodeStatus;
 
@@ -102,9 +102,9 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let mut sheet = Sheet::new(frame.size, &[text!("Node")]);
     let (count, most) = (nodes.len(), (((sheet.width - HEAD) / CELL) as usize).min(14));
     let rank = |it: &NodeStatus| (it.node != node, accusers[it.node.index()] == 0, it.node);
-    heap_sort(&mut nodes, |a, b| rank(a).cmp(&rank(b)));
+    nodes.sort_by_key(|it| rank(it));
     nodes.truncate(most);
-    heap_sort(&mut nodes, |a, b| a.node.cmp(&b.node));
+    nodes.sort_by_key(|it| it.node);
     matrix(&mut sheet, &nodes, &beliefs);
     if !beliefs.phis.is_empty() {
         suspicion(&mut sheet, &nodes, &beliefs, node);

@@ -12,7 +12,7 @@ use crate::load::traffic::{self, controls::overload_a_node};
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::base::{Duration, NodeId, VirtualTime, heap_sort, tenths};
+use ringscope_engine::base::{Duration, NodeId, VirtualTime, tenths};
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::protocol::load::{Balancing, Change, OfMean, Policy, Step};
 use ringscope_engine::sim::{Keys, Workload, World};
@@ -109,12 +109,12 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let now = |row| rate_now(row, if is_challenge { &[] } else { served });
     let mean = rates.rows.iter().map(now).sum::<f64>() / count as f64;
     let most = rates.rows.iter().map(now).fold(0.0, f64::max);
-    heap_sort(&mut rates.rows, |a, b| latest(&b.1).total_cmp(&latest(&a.1)).then(a.0.cmp(&b.0)));
+    rates.rows.sort_by(|a, b| latest(&b.1).total_cmp(&latest(&a.1)).then(a.0.cmp(&b.0)));
     let (mut sheet, balancing) =
         (Sheet::new(frame.size, &[text!("Node or key"), text!("Load")]), world.balancing());
     let shown = sheet.fitting_rows(20.0, 34.0).clamp(FEWEST_NODES, MOST_NODES);
     rates.rows.truncate(shown);
-    heap_sort(&mut rates.rows, |a, b| a.0.cmp(&b.0));
+    rates.rows.sort_by_key(|it| it.0);
     let (verdict, moves) = (latest_verdict(session), || session.journal::<Moves>());
     let shows_balancer = !is_challenge || world.config().modes.balancer != Policy::Off;
     if shows_balancer {

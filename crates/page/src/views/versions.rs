@@ -12,7 +12,7 @@ use crate::item::{ItemState, timestamp};
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::base::{NodeId, heap_sort};
+use ringscope_engine::base::NodeId;
 use ringscope_engine::data::Item;
 use ringscope_engine::sim::{Replica, World};
 use ringscope_engine::storage::{Held, Version};
@@ -89,7 +89,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
             versions.push(held);
         }
     }
-    heap_sort(&mut versions, |a, b| (number(a), a.stamp).cmp(&(number(b), b.stamp)));
+    versions.sort_by_key(|it| (number(it), it.stamp));
     let columns = [text!("Version"), text!("Value"), text!("Clock"), text!("Stored on")];
     let mut sheet = Sheet::new(frame.size, &columns);
     let mut rows = rows(&versions);

@@ -274,6 +274,6 @@ fn each_arrow_between_versions_joins_two_cards() {
             })
         })
         .collect();
-    joined.sort_unstable();
+    joined.sort();
     assert_eq!(joined, [[0, 4], [1, 5], [2, 5], [3, 4]]);
 }

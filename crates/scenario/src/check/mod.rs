@@ -111,7 +111,7 @@ pub fn check_run(history: &History, table: Option<&str>, key: Option<&str>) -> R
             Verdict::NoOrder => conflicts.push(item.conflict(key, &requests, budget)),
         }
     }
-    numbers.sort_unstable();
+    numbers.sort();
     numbers.dedup();
     let is_linearizable_without_weak_reads = !conflicts.is_empty()
         && item::histories(history, &requests, is_wanted, false)

@@ -5,7 +5,7 @@
 
 use super::pieces::{Numbered, after, join};
 use crate::item_key;
-use ringscope_engine::base::{NodeId, Result, heap_sort};
+use ringscope_engine::base::{NodeId, Result};
 use ringscope_engine::sim::World;
 
 /// A question that the reader answers before running anything.
@@ -176,7 +176,7 @@ impl Expected {
 }
 
 fn listed(mut choices: Vec<String>) -> String {
-    heap_sort(&mut choices, Ord::cmp);
+    choices.sort();
     choices.dedup();
     choices.join(",")
 }

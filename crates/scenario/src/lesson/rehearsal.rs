@@ -1,10 +1,12 @@
 //! Runs a lesson automatically, as its test: its solution must reach every goal, and a run without
 //! the solution none that needs the reader.
 
+use std::collections::BTreeMap;
+
 use super::diagnosis::misses;
 use super::{Lesson, Mistake, Standing, Watch, event_pattern};
 use crate::session::Session;
-use ringscope_engine::base::{Error, Result, SortedMap};
+use ringscope_engine::base::{Error, Result};
 use ringscope_engine::travel::History;
 use ringscope_syntax::parse;
 
@@ -68,7 +70,7 @@ pub fn rehearse<'a>(
         watch.look(history(&session)?);
     }
     let (mut events, mut patterns) = (Vec::new(), Vec::new());
-    let mut listed = SortedMap::default();
+    let mut listed = BTreeMap::new();
     let all = history(&session)?.events();
     let happened: Vec<_> = all.since(from).filter(|event| !event.kind.is_routine()).collect();
     for event in &happened {

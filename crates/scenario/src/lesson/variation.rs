@@ -3,8 +3,10 @@
 //! The choice depends on the student and on the names alone. It must never change, or a submission
 //! would be graded against another task.
 
+use std::collections::BTreeMap;
+
 use super::pieces::{Mistake, pieces};
-use ringscope_engine::base::{Digest, SortedMap};
+use ringscope_engine::base::Digest;
 
 /// The longest value in bytes. It bounds how much a text can grow.
 const LONGEST: usize = 100;
@@ -85,7 +87,7 @@ impl<'a> Variation<'a> {
     }
 
     pub fn text_with(&self, values: &Values) -> String {
-        let mut by_name = SortedMap::default();
+        let mut by_name = BTreeMap::new();
         values.iter().for_each(|(name, value)| _ = by_name.insert(*name, value));
         let mut parts = self.text.split("{{");
         let mut filled = parts.next().unwrap_or_default().to_owned();

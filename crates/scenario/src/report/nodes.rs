@@ -1,9 +1,10 @@
 //! Reports on the state of each node, on the topology, on messages and on faults.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use super::backups::remembered;
-use ringscope_engine::base::{Duration, SortedMap, counted, heap_sort, joined};
+use ringscope_engine::base::{Duration, counted, joined};
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::ring::{ActiveChange, Epoch};
 use ringscope_engine::sim::{Command, Count, Flight, NodeRole, NodeStatus, QueueStatus, World};
@@ -65,7 +66,7 @@ pub fn traffic(world: &World) -> String {
 /// paused node come last.
 pub fn messages(world: &World) -> String {
     let mut under_way: Vec<Flight> = world.flights().collect();
-    heap_sort(&mut under_way, |a, b| (a.arrives_at, a.message).cmp(&(b.arrives_at, b.message)));
+    under_way.sort_by_key(|it| (it.arrives_at, it.message));
     let mut text = String::new();
     for flight in under_way {
         let _ = writeln!(text, "{}, due at {}", message(&flight), flight.arrives_at);
@@ -164,7 +165,7 @@ pub fn network(world: &World) -> String {
     for split in faults.splits() {
         let _ = writeln!(text, "{split}");
     }
-    let links: SortedMap<_, _> = faults.links().map(|(a, b, fault)| ((a, b), fault)).collect();
+    let links: BTreeMap<_, _> = faults.links().map(|(a, b, fault)| ((a, b), fault)).collect();
     for ((a, b), fault) in links.iter() {
         // A fault that is the same in both directions is one command.
         let same_back = links.get(&(*b, *a)) == Some(fault);

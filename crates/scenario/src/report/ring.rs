@@ -3,9 +3,7 @@
 use std::fmt::Write as _;
 
 use crate::interpret::change_of;
-use ringscope_engine::base::{
-    Error, NodeId, Result, counted, heap_sort, hundredths, joined, tenths,
-};
+use ringscope_engine::base::{Error, NodeId, Result, counted, hundredths, joined, tenths};
 use ringscope_engine::ring::{
     Basis, Bound, Change, Forecast, OperatorRequest, PreferenceLists, Ring, figure8,
 };
@@ -112,7 +110,7 @@ fn must(forecast: &Forecast) -> String {
 fn moved_items(world: &World, forecast: &Forecast) -> String {
     let live = world.stored().filter(|(_, _, held)| held.live().next().is_some());
     let mut items: Vec<&ItemKey> = live.map(|(_, key, _)| key).collect();
-    heap_sort(&mut items, Ord::cmp);
+    items.sort();
     items.dedup();
     let moves: usize = items.iter().map(|key| forecast.moves_at(key.position)).sum();
     let replicas = items.len() * usize::from(world.basis().n);

@@ -11,14 +11,13 @@ pub use snapshots::{ActiveSchedule, Schedule, Scheduling, scheduled_name};
 pub use time::{let_time_pass, pass_time};
 pub use travel::{comparison, travel};
 
+use std::collections::BTreeMap;
 use std::error::Error as StdError;
 
 use crate::interpret::{NO_INPUT, cluster_config, commands};
 use crate::report::{report, results};
 use crate::why::explain;
-use ringscope_engine::base::{
-    ClientId, Error, EventSeq, RequestId, Result, SortedMap, VirtualTime, counted,
-};
+use ringscope_engine::base::{ClientId, Error, EventSeq, RequestId, Result, VirtualTime, counted};
 use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::travel::{Budget, Events, Goal, History, Keep, Wait};
@@ -31,7 +30,7 @@ use time::goal_of;
 #[derive(Default)]
 pub struct Session {
     history: Option<History>,
-    snapshots: SortedMap<String, Kept>,
+    snapshots: BTreeMap<String, Kept>,
     schedule: Option<ActiveSchedule>,
     /// The snapshots that the schedule took, oldest first.
     scheduled: Vec<String>,

@@ -10,7 +10,7 @@ use super::inquiry::Inquiry;
 use super::past::stored;
 use super::phrase::{Phrase, phrase};
 use crate::account::{Arrow, Fate, Instant};
-use ringscope_engine::base::{Duration, NodeId, heap_sort};
+use ringscope_engine::base::{Duration, NodeId};
 use ringscope_engine::partition::News;
 use ringscope_engine::protocol::{Address, Note, Vote};
 use ringscope_engine::sim::{Event, EventKind};
@@ -210,9 +210,7 @@ impl Inquiry<'_, '_> {
         };
         let usual: u64 = all.iter().filter(is_usual).map(|it| it.took().0).sum();
         let is_slow = 2 * usual < course.took().0;
-        heap_sort(&mut all, |one, other| {
-            other.took().cmp(&one.took()).then(one.span.cmp(&other.span))
-        });
+        all.sort_by(|one, other| other.took().cmp(&one.took()).then(one.span.cmp(&other.span)));
         let long = all.iter().filter(|it| 100 * it.took().0 >= LEAST_SHARE * course.took().0);
         let count = if is_slow { long.count().clamp(1, MOST_LEGS) } else { 0 };
         for part in all.iter().take(count) {

@@ -102,7 +102,7 @@ impl<'a> Past<'a> {
             EventKind::Commanded(command) => Some((Instant::of(event), (**command).clone())),
             _ => None,
         }));
-        commands.sort_by_cached_key(|(instant, _)| *instant);
+        commands.sort_by_key(|(instant, _)| *instant);
         let is_whole = first.event <= history.start().events;
         Self {
             events,

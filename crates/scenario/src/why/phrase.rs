@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use ringscope_engine::base::{ClientId, Duration, NodeId, heap_sort};
+use ringscope_engine::base::{ClientId, Duration, NodeId};
 use ringscope_engine::data::Item;
 use ringscope_engine::protocol::{Address, Failure};
 
@@ -75,7 +75,7 @@ impl Phrase {
         for pair in self.words.iter_mut().zip(&other.words) {
             if let ((NODES, Word::Nodes(nodes)), (_, Word::Nodes(more))) = pair {
                 more.iter().for_each(|node| add_new(nodes, *node));
-                heap_sort(nodes, Ord::cmp);
+                nodes.sort();
             }
         }
     }

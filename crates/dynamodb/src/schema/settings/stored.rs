@@ -21,7 +21,7 @@ use crate::input::Input;
 use crate::output::object;
 use crate::schema::{Definitions, VectorIndex, definition};
 use crate::value::MessageStyle;
-use ringscope_engine::base::{Region, heap_sort};
+use ringscope_engine::base::Region;
 use ringscope_engine::data::{Json, TableSettings};
 
 const RESERVED: &str = "aws:";
@@ -109,7 +109,7 @@ impl Tagged {
         settings.tags.retain(|(key, _)| !self.is_of_kind(key));
         let stored = tags.into_iter().map(|(key, value)| (format!("{prefix}{key}").into(), value));
         settings.tags.extend(stored);
-        heap_sort(&mut settings.tags, |(one, _), (other, _)| one.cmp(other));
+        settings.tags.sort_by(|(one, _), (other, _)| one.cmp(other));
     }
 
     fn is_of_kind(&self, key: &str) -> bool {

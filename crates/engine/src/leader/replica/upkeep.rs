@@ -1,7 +1,7 @@
 //! The deletion of expired items, and of old tombstones.
 
 use super::state::{Replica, Role, Tombstone};
-use crate::base::{Date, Duration, heap_sort};
+use crate::base::{Date, Duration};
 use crate::data::Expiry;
 use crate::expiry::{expired, first_expiry, just_above};
 use crate::leader::context::Context;
@@ -84,7 +84,7 @@ impl Replica {
             Some((key.clone(), Version::of_sweep(just_above(held.stamp()), date)))
         });
         let mut batch: Vec<_> = tombstones.take(BATCH).collect();
-        heap_sort(&mut batch, |one, other| one.0.cmp(&other.0));
+        batch.sort_by(|(one, _), (other, _)| one.cmp(other));
         cx.effects.examined += batch.len() as u64;
         (batch, first_expiry(store, &self.table, date).unwrap_or(Date(u64::MAX)))
     }

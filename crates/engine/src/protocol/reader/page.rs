@@ -6,7 +6,6 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::{PageAsk, PageResponse, Reader, ReplicaItem};
-use crate::base::heap_sort;
 use crate::causality::Stamp;
 use crate::data::{Item, KeyValue};
 use crate::protocol::{Action, Answer, ClientRequest, LocalOrder, Page, PageRequest, Span};
@@ -165,7 +164,7 @@ fn reorder(all: Page, page: &PageRequest, order: &LocalOrder) -> Page {
     let all = all.items.into_iter().zip(all.stamps);
     let mut ordered: Vec<(KeyValue, ItemKey, (Arc<Item>, Stamp))> =
         all.filter_map(|((key, item), stamp)| Some((value(&item)?, key, (item, stamp)))).collect();
-    heap_sort(&mut ordered, |(a, one, _), (b, other, _)| {
+    ordered.sort_by(|(a, one, _), (b, other, _)| {
         let values = if page.reverse { b.cmp(a) } else { a.cmp(b) };
         values.then(in_order(one, other, page.reverse))
     });

@@ -14,7 +14,6 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::Reader;
-use crate::base::{heap_sort, inserted};
 use crate::causality::{HybridTime, Stamp};
 use crate::protocol::{PageRequest, SortRange, Span};
 use crate::ring::Token;
@@ -198,7 +197,7 @@ impl Reader<'_> {
         is_wanted: impl Fn(&ItemKey) -> bool,
     ) -> BTreeMap<ItemKey, Held> {
         let held = held.map(|(key, held)| (key.clone(), held.clone()));
-        let mut all: BTreeMap<ItemKey, Held> = inserted(held);
+        let mut all: BTreeMap<ItemKey, Held> = held.collect();
         for (_, key, hint) in self.store.hints().iter().filter(|(_, key, _)| is_wanted(key)) {
             match all.get_mut(key) {
                 Some(held) => held.join(hint),
@@ -228,7 +227,7 @@ impl Reader<'_> {
         }
         // Parts are merged in the order of the ring.
         let mut entries: Vec<_> = ranking.into_best().collect();
-        heap_sort(&mut entries, |one, other| one.key.cmp(&other.key));
+        entries.sort_by(|one, other| one.key.cmp(&other.key));
         PageResponse { entries, last: None }
     }
 

@@ -34,7 +34,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Duration, Mutation, NodeId, VirtualTime, heap_sort, mutated};
+use crate::base::{Duration, Mutation, NodeId, VirtualTime, mutated};
 use crate::causality::Stamp;
 use crate::protocol::{Body, Cause, Effects, MESSAGE_LIFETIME, NodeSettings, Note, Sync};
 use crate::quorum::Node;
@@ -86,7 +86,7 @@ impl Collection {
     fn leave_out_kept(&mut self) {
         let mut kept = std::mem::take(&mut self.kept);
         // For the search below: an owner that is rebuilding may keep thousands of them.
-        heap_sort(&mut kept, u32::cmp);
+        kept.sort();
         let mut number = 0..;
         let may_go = |number| kept.binary_search(&number).is_err();
         self.tombstones.retain(|_| number.next().is_some_and(may_go));
@@ -324,7 +324,7 @@ impl Node {
     /// unsynced records. Those records are sorted once, as a collection appends thousands of them.
     fn to_keep(&self, tombstones: &[(ItemKey, Stamp)], of_entries: bool) -> Vec<u32> {
         let mut unsynced: Vec<_> = self.appended().filter_map(Record::key).collect();
-        heap_sort(&mut unsynced, Ord::cmp);
+        unsynced.sort();
         let keep = (0..).zip(tombstones).filter(|(_, (key, stamp))| {
             unsynced.binary_search(&key).is_ok() || !self.may_forget(key, *stamp, of_entries)
         });

@@ -17,7 +17,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Duration, Mutation, NodeId, SortedMap, VirtualTime, heap_sort, mutated};
+use crate::base::{Duration, Mutation, NodeId, SortedMap, VirtualTime, mutated};
 use crate::protocol::{Effect, Effects, Note};
 use crate::quorum::Node;
 use crate::ring::PreferenceLists;
@@ -122,7 +122,7 @@ impl Node {
             let intact = |owner: &NodeId| merged.get(owner).is_some_and(|intact| *intact);
             peers.extend(owners.filter(|owner| !intact(owner) && **owner != self.id));
         }
-        heap_sort(&mut peers, NodeId::cmp);
+        peers.sort();
         peers.dedup();
         // One exchange with a peer at a time is enough.
         let exchanges = &self.state.background.exchanges;

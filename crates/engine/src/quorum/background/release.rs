@@ -18,7 +18,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Mutation, NodeId, VirtualTime, heap_sort, mutated};
+use crate::base::{Mutation, NodeId, VirtualTime, mutated};
 use crate::causality::Stamp;
 use crate::protocol::{Body, Cause, Effects, Sync};
 use crate::quorum::Node;
@@ -108,7 +108,7 @@ impl Node {
     ) {
         let versions = self.appended().filter(|record| record.version().is_some());
         let mut unsynced: Vec<ItemKey> = versions.filter_map(Record::key).cloned().collect();
-        heap_sort(&mut unsynced, Ord::cmp);
+        unsynced.sort();
         let mut keep = Vec::new();
         for (place, (key, ballot)) in (0..).zip(ballots) {
             let holds_any =

@@ -22,7 +22,7 @@
 
 use std::sync::Arc;
 
-use crate::base::{Duration, Mutation, NodeId, RequestId, heap_sort, mutated};
+use crate::base::{Duration, Mutation, NodeId, RequestId, mutated};
 use crate::data::Expiry;
 use crate::expiry::{expired, is_expired, just_above};
 use crate::protocol::{Answer, Cause, Cost, Effects, Note, Tables, WorkOrigin};
@@ -119,7 +119,7 @@ impl Node {
             }
         }
         effects.charge(&self.settings, || Cost::of_batch(batch.len(), WorkOrigin::Expiry));
-        heap_sort(&mut batch, |one, other| one.0.cmp(&other.0));
+        batch.sort_by(|(one, _), (other, _)| one.cmp(other));
         batch.into_iter().for_each(|(key, version)| self.sweep_away(key, &version, effects));
     }
 

@@ -13,7 +13,7 @@
 //! difference.
 
 use super::trial::{Outcome, Trial};
-use crate::base::{NodeId, heap_sort};
+use crate::base::NodeId;
 use crate::protocol::load::{Change, OfMean, PARTS, Step};
 use crate::ring::{Token, Vnode};
 
@@ -197,7 +197,7 @@ impl Search<'_> {
                 ranges.push((heat, index));
             }
         }
-        heap_sort(&mut ranges, |one, other| other.cmp(one));
+        ranges.sort_by(|one, other| other.cmp(one));
         ranges.into_iter().take(most).map(|(_, index)| index).collect()
     }
 
@@ -208,7 +208,7 @@ impl Search<'_> {
             |node: &NodeId| *node != self.from && (self.aim.has_room)(*node, trial.heat(*node));
         let bears = |node| (OfMean::of(trial.heat(node), trial.fair(node)), node);
         let mut nodes: Vec<(OfMean, NodeId)> = trial.members().filter(takes).map(bears).collect();
-        heap_sort(&mut nodes, Ord::cmp);
+        nodes.sort();
         nodes.into_iter().take(RECEIVERS).map(|(_, node)| node).collect()
     }
 

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use crate::base::{NodeId, heap_sort};
+use crate::base::NodeId;
 use crate::protocol::{PageResponse, ReplicaItem, in_order};
 use crate::storage::{Held, ItemKey, retain_history};
 
@@ -58,7 +58,7 @@ fn gathered(
         (0..parts.len()).flat_map(|at| of_part(at).map(move |replica_item| (replica_item, at)));
     let mut all: Vec<(&ReplicaItem, usize)> = all.collect();
     if parts.len() > 1 {
-        heap_sort(&mut all, |(one, a), (other, b)| {
+        all.sort_by(|(one, a), (other, b)| {
             order(&one.key, &other.key).then_with(|| apart(one, other)).then(a.cmp(b))
         });
     }

@@ -24,7 +24,7 @@ impl Cluster {
         let view = |own| View::new(NodeId(own), nodes, Incarnation(1), VirtualTime::ZERO, SECOND);
         let mut phases: Vec<(u64, usize)> =
             (0..usize::from(nodes)).map(|node| (stream.below(SECOND.0), node)).collect();
-        phases.sort_unstable();
+        phases.sort();
         Self {
             views: (0..nodes).map(view).collect(),
             phases,
@@ -83,7 +83,7 @@ fn check_silence(mut cluster: Cluster, seconds: u64, expected: std::ops::RangeIn
             suspicious.push(node);
         }
     }
-    suspicious.sort_unstable();
+    suspicious.sort();
     assert_eq!(suspicious, (1..nodes).collect::<Vec<_>>(), "who suspects A, once each");
     assert!(cluster.views[1..].iter().all(|view| view.is_suspected(NodeId(0))));
 }

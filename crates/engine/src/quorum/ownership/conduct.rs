@@ -25,7 +25,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Duration, Mutation, NodeId, SortedMap, VirtualTime, heap_sort, mutated};
+use crate::base::{Duration, Mutation, NodeId, SortedMap, VirtualTime, mutated};
 use crate::consensus::{Ballot, Round};
 use crate::protocol::{Body, Effect, Effects, NodeSettings, Note};
 use crate::quorum::Node;
@@ -188,7 +188,7 @@ impl Conduct {
                 }
             }
         }
-        heap_sort(&mut found, NodeId::cmp);
+        found.sort();
         found.dedup();
         found
     }

@@ -1,7 +1,7 @@
 //! The node as coordinator of a query or scan: which replicas it asks for which token ranges.
 
 use super::progress::Needed;
-use crate::base::{NodeId, heap_sort};
+use crate::base::NodeId;
 use crate::protocol::Shortfall;
 use crate::quorum::Node;
 use crate::ring::Token;
@@ -49,7 +49,7 @@ impl Node {
                 let is_leaving = needed.w.is_some() && leaves == Some(*node);
                 (self.suspects(*node), is_leaving, *node != self.id, place(*node))
             };
-            heap_sort(&mut owners, |one, other| rank(one).cmp(&rank(other)));
+            owners.sort_by_key(rank);
             // The owners are sorted by suspicion first.
             let trusted = owners.iter().take_while(|node| !self.suspects(**node)).count();
             // An owner that is merely slow is not replaced. No hints were kept for it, so a

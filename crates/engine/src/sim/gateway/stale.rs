@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::heap_sort;
 use crate::data::{IndexSchema, TableName, TableSchema};
 use crate::index;
 use crate::protocol::{Action, Answer, ClientRequest, Freshness, page_of};
@@ -49,7 +48,7 @@ impl StaleCopy {
             Some(index) => index::entry(schema, index, key, version).map(|it| (it.key, it.version)),
             None => Some((key.clone(), version.clone())),
         }));
-        heap_sort(items, |one, other| one.0.cmp(&other.0));
+        items.sort_by(|(one, _), (other, _)| one.cmp(other));
         self.sources.push(schema.source(index));
     }
 

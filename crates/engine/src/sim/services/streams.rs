@@ -1,10 +1,9 @@
 //! The way of versions and responses to the [streams](crate::stream) of their tables.
 
+use std::cmp::Reverse;
 use std::sync::Arc;
 
-use crate::base::{
-    ClientId, Date, Duration, Error, NodeId, RequestId, Result, SortedMap, heap_sort,
-};
+use crate::base::{ClientId, Date, Duration, Error, NodeId, RequestId, Result, SortedMap};
 use crate::causality::Stamp;
 use crate::data::{OpenShard, Stream, TableName, TableSchema};
 use crate::partition::Directory;
@@ -58,7 +57,7 @@ impl World {
         let schema = self.tables.get(&page.source).filter(|it| it.versions_since().is_none())?;
         let log = self.streams.get(&schema.name)?;
         let mut changes: Vec<&Change> = log.after(Position::before(since)).collect();
-        heap_sort(&mut changes, |a, b| (&a.key, a.position).cmp(&(&b.key, b.position)));
+        changes.sort_by(|one, other| (&one.key, one.position).cmp(&(&other.key, other.position)));
         let mut page = Page::default();
         for of_item in changes.chunk_by(|one, next| one.key == next.key) {
             let Change { key, before, .. } = of_item[0];
@@ -290,7 +289,7 @@ impl Replicas<'_> {
     fn last_acknowledged(&self, key: &ItemKey, storing: Storing) -> Option<Version> {
         let owners = self.owners(key);
         let mut versions: Vec<&Version> = self.versions(key, storing, Store::highest).collect();
-        heap_sort(&mut versions, |one, other| other.stamp.cmp(&one.stamp));
+        versions.sort_by_key(|it| Reverse(it.stamp));
         let lost = owners.iter().filter(|node| !self.machines[node.index()].log.is_whole()).count();
         let others = match self.config.modes.has(Capability::Log) {
             true => 0,

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use super::data::{Data, placed};
 use super::values::{read_key, read_version, write_key, write_version};
 use super::{Contents, damaged, fresh};
-use crate::base::{ClientId, Date, Mutation, NodeId, Result, heap_sort, mutated};
+use crate::base::{ClientId, Date, Mutation, NodeId, Result, mutated};
 use crate::causality::Stamp;
 use crate::data::{Resolution, TableName};
 use crate::protocol::{self, Action, Answer, ClientRequest};
@@ -155,7 +155,7 @@ impl World {
         mut writes: Vec<Acknowledged>,
         background: Option<Vec<Acknowledged>>,
     ) -> Result<World> {
-        heap_sort(&mut writes, |(_, one), (_, other)| one.stamp.cmp(&other.stamp));
+        writes.sort_by(|(_, one), (_, other)| one.stamp.cmp(&other.stamp));
         let (body, _) = self.body();
         let amended = Contents::read(&body).and_then(|contents| {
             let Contents { mut data, digest, .. } = contents;
@@ -185,9 +185,7 @@ impl Data {
         }
         let mut all: Vec<(usize, &Acknowledged)> =
             writes.iter().chain(&background).enumerate().collect();
-        heap_sort(&mut all, |(a, one), (b, other)| {
-            (one.1.effective(), a).cmp(&(other.1.effective(), b))
-        });
+        all.sort_by(|(a, one), (b, other)| (one.1.effective(), a).cmp(&(other.1.effective(), b)));
         for (_, write @ (key, version)) in all {
             // New versions need dots that these writes have not used.
             if let Some(seat) = self.nodes.get_mut(version.dot().node.index()) {
@@ -217,7 +215,7 @@ impl Data {
             self.versions.extend(versions.into_iter().map(|version| (key.clone(), version)));
         }
         self.versions.extend(background);
-        heap_sort(&mut self.versions, |(one, left), (other, right)| {
+        self.versions.sort_by(|(one, left), (other, right)| {
             one.cmp(other).then(right.stamp.cmp(&left.stamp))
         });
     }

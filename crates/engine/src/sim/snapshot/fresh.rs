@@ -14,7 +14,7 @@ use std::sync::Arc;
 use super::data::{Data, members};
 use super::pool::empty_stamp;
 use crate::backup::Archive;
-use crate::base::{Digest, NodeId, RequestId, VirtualTime, heap_sort};
+use crate::base::{Digest, NodeId, RequestId, VirtualTime};
 use crate::causality::HybridTime;
 use crate::data::{Resolution, TableName, TableSchema, VersionRetention};
 use crate::index::{entries, index_definition};
@@ -159,7 +159,7 @@ fn numbered_lists(
     basis: Basis,
     members: &[NodeId],
 ) -> Option<PreferenceLists> {
-    heap_sort(&mut vnodes, Vnode::cmp);
+    vnodes.sort();
     let is_sound = vnodes.is_sorted_by(|one, next| one.token < next.token)
         && vnodes.iter().all(|it| members.contains(&it.node))
         && !vnodes.is_empty();

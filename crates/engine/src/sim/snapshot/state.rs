@@ -6,7 +6,7 @@ use super::data::{Numbers, version_of};
 use super::exact::{Exact, ExactMachine, ExactRecord, Time};
 use super::pool::{Pool, empty_stamp};
 use super::streams::readable_streams;
-use crate::base::{Digest, Incarnation, NodeId, hash_bytes, heap_sort};
+use crate::base::{Digest, Incarnation, NodeId, hash_bytes};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::data::TableName;
 use crate::sim::machines::Machine;
@@ -99,7 +99,7 @@ impl World {
         };
         let facts = facts.iter().map(|facts| {
             let mut facts: Vec<u32> = facts.iter().map(index).collect();
-            heap_sort(&mut facts, u32::cmp);
+            facts.sort();
             steps(facts)
         });
         let machines = self.machines.iter().zip(facts);
@@ -269,7 +269,7 @@ fn number(number: u64) -> Stamp {
 /// Returns every distinct record once, sorted by name.
 fn without_repeats<'a>(records: impl Iterator<Item = &'a Record>) -> Vec<&'a Record> {
     let mut records: Vec<&Record> = records.collect();
-    heap_sort(&mut records, |a, b| name(a).cmp(&name(b)));
+    records.sort_by(|one, other| name(one).cmp(&name(other)));
     records.dedup_by(|a, b| name(a) == name(b));
     records
 }

@@ -12,7 +12,7 @@ pub(super) use queue::EventQueue;
 pub(super) use step::ScheduledStep;
 
 use super::{Command, Running};
-use crate::base::{NodeId, VirtualTime, WorkloadId, earliest, heap_sort};
+use crate::base::{NodeId, VirtualTime, WorkloadId, earliest};
 use crate::global::Wake;
 use crate::protocol::{Address, MESSAGE_LIFETIME};
 
@@ -127,7 +127,7 @@ impl Agenda {
             _ => None,
         });
         let mut all: Vec<&Running> = all.collect();
-        heap_sort(&mut all, |a, b| a.id.cmp(&b.id));
+        all.sort_by_key(|it| it.id);
         all
     }
 

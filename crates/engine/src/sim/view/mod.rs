@@ -14,9 +14,7 @@ use super::machines::{Machine, Retired};
 use super::time::ScheduledStep;
 use super::world::World;
 use super::{Clock, Command, Faults, Traffic};
-use crate::base::{
-    ClientId, Duration, Incarnation, MessageId, NodeId, RequestId, VirtualTime, heap_sort,
-};
+use crate::base::{ClientId, Duration, Incarnation, MessageId, NodeId, RequestId, VirtualTime};
 use crate::causality::Stamp;
 use crate::data::{TableName, TableSchema};
 use crate::partition::{Directory, Partition, PartitionId, ReplicaStatus};
@@ -263,7 +261,7 @@ impl World {
             replica.stale = replica.place.is_some() && replica.held != merged;
         }
         let rank = |replica: &Replica| (replica.place.is_none(), replica.place, replica.node);
-        heap_sort(&mut replicas, |a, b| rank(a).cmp(&rank(b)));
+        replicas.sort_by_key(rank);
         replicas
     }
 

@@ -13,7 +13,7 @@
 
 use std::sync::Arc;
 
-use crate::base::{Date, heap_sort};
+use crate::base::Date;
 use crate::data::{Item, Key, TableSchema};
 use crate::sim::World;
 use crate::storage::{ItemKey, Version, drop_ineffective};
@@ -56,7 +56,7 @@ impl TableHistory {
         let turns = self.lives.iter().flat_map(|life| &life.turns);
         let mut all: Vec<_> =
             turns.map(|(since, _)| *since).filter(|since| *since > self.earliest).collect();
-        heap_sort(&mut all, Ord::cmp);
+        all.sort();
         all.dedup();
         all
     }
@@ -77,7 +77,7 @@ impl World {
         let stores = self.machines.stores();
         let past = stores.flat_map(|store| store.changes().of_table(&schema.name));
         let mut known: Vec<(&ItemKey, &Version)> = held.chain(past).collect();
-        heap_sort(&mut known, |(a, one), (b, other)| (a, one.stamp).cmp(&(b, other.stamp)));
+        known.sort_by(|(a, one), (b, other)| (a, one.stamp).cmp(&(b, other.stamp)));
         known.dedup_by(|(a, one), (b, other)| a == b && one.stamp == other.stamp);
         let mut past = TableHistory { earliest, ..TableHistory::default() };
         for of_one in known.chunk_by(|(a, _), (b, _)| a == b) {

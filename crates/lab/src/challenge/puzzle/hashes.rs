@@ -4,7 +4,7 @@
 //! branches, among which the search would be luck. Its parts are numbered as in a heap: the root is 1, and
 //! the halves of `n` are `2n` and `2n + 1`.
 
-use ringscope_engine::base::{Digest, Error, NodeId, Result, heap_sort};
+use ringscope_engine::base::{Digest, Error, NodeId, Result};
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
 
@@ -35,7 +35,7 @@ impl Hashes {
         if !(2..=MOST_ITEMS).contains(&items.len()) {
             return Err(Error::invalid(format!("node A needs 2 to {MOST_ITEMS} items")));
         }
-        heap_sort(&mut items, |one, other| one.0.cmp(&other.0));
+        items.sort_by(|(one, _), (other, _)| one.cmp(other));
         Ok(Self { items, asked: Vec::new(), sent: Vec::new(), open: 1 })
     }
 

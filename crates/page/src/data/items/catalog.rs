@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use ringscope_engine::base::{NodeId, heap_sort};
+use ringscope_engine::base::NodeId;
 use ringscope_engine::data::{AttributeValue, Item, TableSchema};
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::{Held, ItemKey};
@@ -67,7 +67,7 @@ impl Catalog {
                 catalog.keys.push(key.clone());
             }
         }
-        heap_sort(&mut catalog.keys, |a, b| a.key().cmp(b.key()));
+        catalog.keys.sort_by(|a, b| a.key().cmp(b.key()));
         catalog.columns = attributes.columns(schema);
         catalog
     }
@@ -76,7 +76,7 @@ impl Catalog {
 fn sources<'a>(world: &'a World, schema: &'a TableSchema) -> Vec<Source<'a>> {
     let hints = world.hints().filter(|(_, _, key, _)| *key.table() == schema.name);
     let mut hints: Vec<_> = hints.map(|(_, _, key, held)| (key, held)).collect();
-    heap_sort(&mut hints, |a, b| b.0.cmp(a.0));
+    hints.sort_by(|a, b| b.0.cmp(a.0));
     let mut sources = vec![(None, hints)];
     for (node, role) in (0..).map(NodeId).zip(world.standings()) {
         let Some(store) = world.store(node).filter(|_| !role.is_over()) else { continue };
@@ -147,7 +147,7 @@ impl Attributes {
                 || schema.expiry.as_ref().is_some_and(|expiry| *expiry.attribute == *name)
         };
         self.scores.retain(|(name, _)| !is_shown(name));
-        heap_sort(&mut self.scores, |a, b| b.1.cmp(&a.1).then(a.0.cmp(&b.0)));
+        self.scores.sort_by(|a, b| b.1.cmp(&a.1).then(a.0.cmp(&b.0)));
         self.scores.into_iter().map(|(name, _)| name).collect()
     }
 }

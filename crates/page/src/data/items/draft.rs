@@ -6,7 +6,7 @@ use super::attribute::{Attribute, guess, in_lines};
 use super::row::{merged, without_key};
 use crate::data::tables::{literal, spaced};
 use crate::{later, text};
-use ringscope_engine::base::{Date, Error, Result, heap_sort};
+use ringscope_engine::base::{Date, Error, Result};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{AttributeValue, Item, Key, KeyAttribute, KeyKind, TableSchema};
 use ringscope_engine::expiry::unix_s;
@@ -108,7 +108,7 @@ impl Draft {
     fn show(&mut self, item: &Item) {
         let place = |name: &str| self.rows.iter().position(|it| it.name == name);
         let mut all: Vec<_> = item.iter().collect();
-        heap_sort(&mut all, |a, b| {
+        all.sort_by(|a, b| {
             let [a, b] = [a, b].map(|it| (place(it.0).unwrap_or(usize::MAX), it.0));
             a.cmp(&b)
         });

@@ -34,7 +34,7 @@ pub use state::{Scheduled, SnapshotsState, UnsavedSnapshot};
 pub use text_store::{TextStore, weight};
 
 use crate::text;
-use ringscope_engine::base::{Error, Result, heap_sort};
+use ringscope_engine::base::{Error, Result};
 
 /// The contents of a store.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -124,7 +124,7 @@ impl SnapshotStore for MemoryStore {
 }
 
 fn newest_first(mut entries: Vec<SnapshotEntry>) -> Vec<SnapshotEntry> {
-    heap_sort(&mut entries, |a, b| (b.taken_ms, &b.id).cmp(&(a.taken_ms, &a.id)));
+    entries.sort_by(|one, other| (other.taken_ms, &other.id).cmp(&(one.taken_ms, &one.id)));
     entries
 }
 

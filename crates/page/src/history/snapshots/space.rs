@@ -2,7 +2,7 @@
 
 use super::SnapshotEntry;
 use crate::storage::QUOTA;
-use ringscope_engine::base::{heap_sort, tenths};
+use ringscope_engine::base::tenths;
 
 /// Used storage, in UTF-16 units.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,7 +37,7 @@ impl StorageUse {
 /// that need not go. Returns `None` if even deleting all of them is not enough.
 pub fn choose_to_delete(entries: &[SnapshotEntry], needed: usize) -> Option<Vec<String>> {
     let mut oldest_first: Vec<&SnapshotEntry> = entries.iter().collect();
-    heap_sort(&mut oldest_first, |a, b| (a.taken_ms, &a.id).cmp(&(b.taken_ms, &b.id)));
+    oldest_first.sort_by(|one, other| (one.taken_ms, &one.id).cmp(&(other.taken_ms, &other.id)));
     let (mut chosen, mut freed): (Vec<&SnapshotEntry>, usize) = (Vec::new(), 0);
     for entry in oldest_first {
         if freed >= needed {

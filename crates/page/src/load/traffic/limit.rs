@@ -1,11 +1,13 @@
 //! The rate of requests that a cluster can serve, if their keys are spread evenly.
 
+use std::collections::BTreeMap;
+
 use super::{has_capacity, queues};
 use crate::item::is_running;
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts::{self, grouped};
-use ringscope_engine::base::{NodeId, SortedMap};
+use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::{Capability, QuorumMode};
 use ringscope_engine::sim::{Workload, World};
 
@@ -30,8 +32,8 @@ fn of_nodes(world: &World, workload: &Workload, counts: impl Fn(NodeId) -> bool)
     };
     let nodes = Vec::from_iter(lists.members().iter().copied().filter(|it| counts(*it)));
     let (n, all) = (f64::from(config.n), nodes.iter().map(|it| capacity(*it)).sum::<f64>());
-    let mut zones: SortedMap<_, f64> = SortedMap::default();
-    nodes.iter().for_each(|it| *zones.get_or_default(lists.ring().zone(*it)) += capacity(*it));
+    let mut zones: BTreeMap<_, f64> = BTreeMap::new();
+    nodes.iter().for_each(|it| *zones.entry(lists.ring().zone(*it)).or_default() += capacity(*it));
     let part_running = nodes.len() as f64 / lists.members().len() as f64;
     let operations = if !world.has(Capability::Quorums) {
         // A new table has its partitions on few nodes.
@@ -52,7 +54,7 @@ fn of_nodes(world: &World, workload: &Workload, counts: impl Fn(NodeId) -> bool)
 fn is_one_per_zone(world: &World) -> bool {
     let lists = world.preference_lists();
     let zones = lists.members().iter().map(|it| (lists.ring().zone(*it), ()));
-    SortedMap::from_iter(zones).len() == lists.n()
+    BTreeMap::from_iter(zones).len() == lists.n()
 }
 
 /// Says where the limit of the slider comes from. None without capacities, and with leaders.

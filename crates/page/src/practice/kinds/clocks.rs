@@ -10,7 +10,7 @@ use crate::practice::line::{check_count, check_distinct, checked_name, place_of}
 use crate::practice::{Diagnosis, Field, Line, Part, Reply, Step, Target, clock};
 use crate::text::counts;
 use crate::{later, text};
-use ringscope_engine::base::{Error, Result, heap_sort, joined};
+use ringscope_engine::base::{Error, Result, joined};
 
 pub(in crate::practice) static RULES: Rules = Rules {
     fields: &[Field::new(
@@ -65,7 +65,7 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
             name.clone(),
         )
     };
-    heap_sort(&mut nodes, |one, other| rank(one).cmp(&rank(other)));
+    nodes.sort_by_key(rank);
     let mut lineage = Lineage { nodes, versions: Vec::new() };
     for (name, (node, read)) in writes {
         let (earlier, node) = (lineage.names(0..lineage.versions.len()), node.trim());
@@ -165,7 +165,7 @@ impl Problem for Clocks {
         let clocks =
             Map::from_iter(self.0.versions.iter().map(|it| (it.name.clone(), json!(it.clock))));
         let mut siblings = self.0.names(self.0.siblings());
-        heap_sort(&mut siblings, String::cmp);
+        siblings.sort();
         json!({ "clocks": clocks, "siblings": siblings })
     }
 

@@ -10,7 +10,7 @@ use crate::practice::line::check_count;
 use crate::practice::{Field, Line, Target};
 use crate::ring::textbook::{Dot, Textbook};
 use crate::{later, text};
-use ringscope_engine::base::{Error, NodeId, Result, heap_sort, joined};
+use ringscope_engine::base::{Error, NodeId, Result, joined};
 use ringscope_engine::ring::{Positions, PreferenceLists, Ring, Token, Vnode};
 
 pub const POSITIONS: Field = Field::new("positions", later!("Number of positions"), "100");
@@ -107,7 +107,7 @@ impl OnRing {
         };
         let keys = keys.iter().map(|it| (it.position, it.title()));
         let mut rows = Vec::from_iter(keys.chain(self.ring().vnodes().iter().map(token)));
-        heap_sort(&mut rows, Ord::cmp);
+        rows.sort();
         table(
             &[text!("Position"), text!("On the ring")],
             rows.into_iter().map(|it| vec![it.0.to_string(), it.1]),
@@ -266,7 +266,7 @@ fn spread(dice: &mut Dice, count: usize, positions: usize) -> Vec<usize> {
     let mut all = Vec::from_iter(
         (0..count).map(|at| (start + at * positions / count + dice.between(0, play)) % positions),
     );
-    heap_sort(&mut all, usize::cmp);
+    all.sort();
     all
 }
 
@@ -303,7 +303,7 @@ pub fn fill_keys(
         // Each position of a very small ring can have a token.
         keys.extend(dice.some(count, positions as usize).into_iter().map(|key| key as u32));
     }
-    heap_sort(&mut keys, u32::cmp);
+    keys.sort();
     line.fill(name, joined(keys, " "));
     Ok(())
 }

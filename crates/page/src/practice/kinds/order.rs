@@ -11,7 +11,7 @@ use crate::practice::line::{check_count, check_distinct, place_of};
 use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target, clock};
 use crate::text::counts;
 use crate::{later, text};
-use ringscope_engine::base::{Error, NodeId, Result, heap_sort, joined};
+use ringscope_engine::base::{Error, NodeId, Result, joined};
 
 pub(in crate::practice) static RULES: Rules = Rules {
     fields: &[Field::new(
@@ -53,7 +53,7 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
     for name in entries.iter().flat_map(|it| clock::names_in(&it.1)) {
         nodes.extend(place_of(&nodes, name).is_none().then(|| name.to_owned()));
     }
-    heap_sort(&mut nodes, String::cmp);
+    nodes.sort();
     if nodes.is_empty() {
         let count =
             entries[0].1.split(|it: char| !it.is_ascii_digit()).filter(|it| !it.is_empty()).count();
@@ -224,7 +224,7 @@ impl Problem for Order {
     fn answer(&self) -> Value {
         let sorted = |versions: &[usize]| {
             let mut names = self.0.names(versions.iter().copied());
-            heap_sort(&mut names, String::cmp);
+            names.sort();
             json!(names)
         };
         let parents =
@@ -269,7 +269,7 @@ impl Problem for Order {
     fn solution(&self) -> Vec<Step> {
         let (parts, mut order) = (self.parts(), Vec::from_iter(0..self.0.versions.len()));
         let rank = |at: &usize| (self.0.versions[*at].clock.iter().sum::<u32>(), *at);
-        heap_sort(&mut order, |one, other| rank(one).cmp(&rank(other)));
+        order.sort_by_key(rank);
         let steps = order
             .into_iter()
             .flat_map(|at| Step::all(at, &parts[at].label, vec![self.sentence(at)]));

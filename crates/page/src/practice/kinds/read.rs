@@ -10,7 +10,7 @@ use crate::practice::line::{check_count, check_distinct, place_of, whole};
 use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::text::counts;
 use crate::{later, text};
-use ringscope_engine::base::{Error, NodeId, Result, heap_sort, joined};
+use ringscope_engine::base::{Error, NodeId, Result, joined};
 
 pub(in crate::practice) static RULES: Rules = Rules {
     fields: &[
@@ -78,7 +78,7 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
     };
     let mut responses = line.list("responses").into_iter().map(find).collect::<Result<Vec<_>>>()?;
     check_count(responses.len(), 1..=names.len(), text!("responses"))?;
-    heap_sort(&mut responses, usize::cmp);
+    responses.sort();
     Ok(Box::new(Read { names, versions, responses }))
 }
 
@@ -102,7 +102,7 @@ impl Read {
     /// Each version once, in ascending order.
     fn different(&self) -> Vec<u32> {
         let mut all = self.versions.clone();
-        heap_sort(&mut all, u32::cmp);
+        all.sort();
         all.dedup();
         all
     }
@@ -163,7 +163,7 @@ impl Problem for Read {
 
     fn answer(&self) -> Value {
         let mut repairs = self.named(self.repairs());
-        heap_sort(&mut repairs, String::cmp);
+        repairs.sort();
         json!({ "returns": self.returned(), "is_newest": self.is_newest(), "repairs": repairs })
     }
 

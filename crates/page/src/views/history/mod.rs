@@ -14,7 +14,7 @@ use crate::text;
 use crate::text::counts;
 use past::Writes;
 use ringscope_engine::backup::Backup;
-use ringscope_engine::base::{Date, Duration, heap_sort};
+use ringscope_engine::base::{Date, Duration};
 use ringscope_engine::data::{Item, TableName, TableSchema};
 use ringscope_engine::expiry::{expires_at, is_expired, unix_s};
 use ringscope_engine::sim::{ItemHistory, Source, TableHistory, World};
@@ -100,7 +100,7 @@ impl Lane {
 fn lanes(world: &World, schema: &TableSchema, lives: &[ItemHistory], most: usize) -> Vec<Lane> {
     let mut latest: Vec<&ItemHistory> = lives.iter().collect();
     let last = |life: &ItemHistory| life.turns.last().map(|it| it.0);
-    heap_sort(&mut latest, |a, b| last(b).cmp(&last(a)).then(a.key.cmp(&b.key)));
+    latest.sort_by(|a, b| last(b).cmp(&last(a)).then(a.key.cmp(&b.key)));
     let mut lanes: Vec<Lane> =
         latest.iter().take(most).map(|it| Lane::of(it, schema, world.date())).collect();
     for key in keys_of(world, &schema.name) {
@@ -117,7 +117,7 @@ fn lanes(world: &World, schema: &TableSchema, lives: &[ItemHistory], most: usize
             ));
         }
     }
-    heap_sort(&mut lanes, |a, b| a.key.key().cmp(b.key.key()));
+    lanes.sort_by(|a, b| a.key.key().cmp(b.key.key()));
     lanes
 }
 
@@ -393,7 +393,7 @@ struct Axis {
 impl Axis {
     /// The last interval reaches from the last of `times` to `end`, even if both are equal.
     pub fn new(mut times: Vec<Date>, end: Date, [left, right]: [f64; 2]) -> Self {
-        heap_sort(&mut times, Ord::cmp);
+        times.sort();
         times.dedup();
         let step = times.len().div_ceil(INTERVALS);
         Self { knots: times.into_iter().step_by(step).chain([end]).collect(), left, right }

@@ -14,7 +14,7 @@ use crate::ring::rows;
 use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::base::{Duration, NodeId, RequestId, heap_sort};
+use ringscope_engine::base::{Duration, NodeId, RequestId};
 use ringscope_engine::data::{IndexSchema, KeyValue, TableName, TableSchema};
 use ringscope_engine::index::{base_of, decode_key, entry};
 use ringscope_engine::protocol::{Answer, Note, Page, PageRequest};
@@ -189,8 +189,8 @@ impl Index<'_> {
                 break;
             }
         }
-        heap_sort(&mut shown.items, |a, b| a.key().cmp(b.key()));
-        heap_sort(&mut shown.entries, |a, b| a.key.key().cmp(b.key.key()));
+        shown.items.sort_by(|a, b| a.key().cmp(b.key()));
+        shown.entries.sort_by(|a, b| a.key.key().cmp(b.key.key()));
         shown
     }
 }

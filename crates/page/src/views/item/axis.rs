@@ -3,7 +3,7 @@
 
 use crate::item::{Change, ChangeKind};
 use crate::story::{Arrow, Story};
-use ringscope_engine::base::{EventSeq, VirtualTime, heap_sort};
+use ringscope_engine::base::{EventSeq, VirtualTime};
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::travel::Moment;
 use ringscope_scenario::account;
@@ -113,7 +113,7 @@ impl Ticks {
     /// Returns the axis between two heights, with as many of the latest instants as fit. It begins at
     /// `wanted`, and is compressed for that within limits.
     pub fn axis(mut self, top: f64, bottom: f64, wanted: Option<Instant>) -> Axis {
-        heap_sort(&mut self.0, |a, b| a.instant.cmp(&b.instant));
+        self.0.sort_by_key(|it| it.instant);
         self.0.dedup_by(|next, tick| {
             let is_same = next.instant == tick.instant;
             if is_same {

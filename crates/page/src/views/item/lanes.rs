@@ -3,7 +3,6 @@
 use super::axis::Instant;
 use crate::item::{Change, ChangeKind, ItemState};
 use crate::story::Tone;
-use ringscope_engine::base::heap_sort;
 use ringscope_engine::protocol::Cause;
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::{Held, Version};
@@ -39,7 +38,7 @@ pub fn segments(
         .map(|((instant, change), order)| (*instant, order, Some(change.kind)))
         .collect();
     steps.extend(stored.clone().map(|(instant, _)| (instant, usize::MAX, None)));
-    heap_sort(&mut steps, |a, b| (a.0, a.1).cmp(&(b.0, b.1)));
+    steps.sort_by_key(|it| (it.0, it.1));
     let collections = changes
         .iter()
         .filter(|(_, it)| it.node == replica.node && it.kind == ChangeKind::Collected);

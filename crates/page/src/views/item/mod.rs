@@ -26,7 +26,7 @@ use crate::text;
 use crate::text::counts;
 use axis::{Axis, Instant, Ticks};
 use lanes::Segment;
-use ringscope_engine::base::{ClientId, NodeId, VirtualTime, heap_sort};
+use ringscope_engine::base::{ClientId, NodeId, VirtualTime};
 use ringscope_engine::protocol::{Address, Answer, Capability, Cause, MessageKind};
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::Version;
@@ -66,7 +66,7 @@ pub fn draw(session: &PageSession, &Frame { scene, size, .. }: &Frame) -> Pictur
     let shown: Vec<_> =
         requests.iter().filter(|(story, _)| axis.y(Instant::of_start(story)).is_some()).collect();
     let mut clients: Vec<ClientId> = shown.iter().map(|it| it.0.client_request.client).collect();
-    heap_sort(&mut clients, Ord::cmp);
+    clients.sort();
     clients.dedup();
     let room = size[0] - (lanes.len() + 1) as f64 * NARROWEST_LANE + CLIENT / 2.0;
     if clients.len() > ((room / CLIENT) as usize).max(1) {

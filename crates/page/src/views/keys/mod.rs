@@ -21,7 +21,7 @@ use crate::session::PageSession;
 use crate::session::forecast::title;
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::base::{NodeId, heap_sort};
+use ringscope_engine::base::NodeId;
 use ringscope_engine::ring::{
     Change, Positions, PreferenceLists, Ring, Token, Vnode, Weight, Zone,
 };
@@ -350,7 +350,7 @@ impl<'a> Content<'a> {
 /// Returns the parts of the ring whose first replica differs between two rings.
 fn taken(before: &Ring, now: &Ring) -> Vec<Taken> {
     let mut ends = Vec::from_iter(before.vnodes().iter().chain(now.vnodes()).map(|it| it.token));
-    heap_sort(&mut ends, Token::cmp);
+    ends.sort();
     ends.dedup();
     let mut all: Vec<Taken> = Vec::new();
     for (from, to) in ends.iter().cycle().skip(ends.len() - 1).zip(&ends) {

@@ -5,7 +5,7 @@
 
 use crate::drawing::chart::{round_up, scale_end};
 use crate::story::{Fate, QuorumState, Story};
-use ringscope_engine::base::{NodeId, VirtualTime, heap_sort};
+use ringscope_engine::base::{NodeId, VirtualTime};
 use ringscope_engine::protocol::Address;
 
 /// Share of the total time above which a period without events is compressed.
@@ -194,7 +194,7 @@ fn instants(story: &Story) -> Vec<u64> {
     if let Some((_, took)) = &story.answer {
         instants.push(story.began.0 + took.0);
     }
-    heap_sort(&mut instants, u64::cmp);
+    instants.sort();
     instants.dedup();
     instants
 }

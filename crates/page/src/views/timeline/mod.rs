@@ -20,7 +20,7 @@ use crate::text;
 use crate::text::counts::span;
 use crate::text::number;
 use layout::{Lane, Role, Scale, lanes};
-use ringscope_engine::base::{Duration, VirtualTime, heap_sort};
+use ringscope_engine::base::{Duration, VirtualTime};
 use ringscope_engine::protocol::{Address, Answer};
 use ringscope_engine::sim::Loss;
 
@@ -252,7 +252,7 @@ impl Diagram<'_> {
     fn votes(&mut self) {
         let Some(coordinator) = self.story.coordinator else { return };
         let mut ballots = self.story.ballots.clone();
-        heap_sort(&mut ballots, |a, b| a.at.cmp(&b.at));
+        ballots.sort_by_key(|it| it.at);
         for ballot in &ballots {
             let (Some(time), Some(mark)) = (ballot.at, Mark::of(ballot)) else { continue };
             let ink = mark.ink();

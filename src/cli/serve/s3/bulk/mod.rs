@@ -219,7 +219,7 @@ impl Bulk {
             let left = self.again.iter().chain(self.under_way.iter().map(|(left, _)| left));
             let mut left: Vec<u64> =
                 left.filter(|left| left.source == number).map(|left| left.index).collect();
-            left.sort_unstable();
+            left.sort();
             source.manifest_line(&self.task, &left)
         };
         self.sources.iter().enumerate().map(line).collect()

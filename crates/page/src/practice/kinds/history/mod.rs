@@ -13,7 +13,7 @@ use crate::practice::line::{check_count, place_of, whole};
 use crate::practice::{Choice, Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::text::counts;
 use crate::{later, text};
-use ringscope_engine::base::{Error, Result, heap_sort, joined};
+use ringscope_engine::base::{Error, Result, joined};
 use ringscope_linearizability::{
     Budget, Kind, Operation, Plain, Reason, State, Verdict, find_conflict, find_order,
 };
@@ -196,9 +196,7 @@ impl History {
 
     fn fits_in_order_of(&self, time: fn(&Operation) -> u64) -> bool {
         let mut order = Vec::from_iter(self.all());
-        heap_sort(&mut order, |one, other| {
-            time(&self.operations[*one]).cmp(&time(&self.operations[*other]))
-        });
+        order.sort_by_key(|it| time(&self.operations[*it]));
         self.flaw(&order).is_none()
     }
 

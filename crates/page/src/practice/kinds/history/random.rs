@@ -2,7 +2,7 @@
 
 use crate::practice::Line;
 use crate::practice::dice::Dice;
-use ringscope_engine::base::{Result, heap_sort, joined};
+use ringscope_engine::base::{Result, joined};
 
 const CLIENTS: [&str; 4] = ["Ann", "Bob", "Cy", "Dee"];
 
@@ -21,7 +21,7 @@ pub(super) fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
     let mut points = Vec::from_iter(
         calls.iter().enumerate().map(|(at, it)| (dice.between(10 * it.began, 10 * it.ended), at)),
     );
-    heap_sort(&mut points, Ord::cmp);
+    points.sort();
     // In the order of their writes, the values would tell that order.
     let (mut fresh, mut values) =
         (dice.order(9).into_iter().map(|it| it + 1).filter(|it| *it != start), vec![start]);
@@ -39,7 +39,7 @@ pub(super) fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
         let older = values.windows(2).find(|it| Some(it[1]) == read.found && dice.level > 1);
         read.found = Some(older.map_or_else(|| dice.pick(&values), |it| it[0]));
     }
-    heap_sort(&mut calls, |one, other| (one.client, one.began).cmp(&(other.client, other.began)));
+    calls.sort_by_key(|it| (it.client, it.began));
     line.fill("operations", joined(calls.iter().map(written), " "));
     Ok(())
 }

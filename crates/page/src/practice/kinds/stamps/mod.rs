@@ -11,7 +11,7 @@ use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::{check_count, check_distinct, checked_name};
 use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target, clock};
 use crate::{later, text};
-use ringscope_engine::base::{Error, Result, heap_sort, joined};
+use ringscope_engine::base::{Error, Result, joined};
 
 pub(in crate::practice) static RULES: Rules = Rules {
     fields: &[Field::new(
@@ -168,9 +168,7 @@ impl Stamps {
             )));
         }
         self.order = (0..self.events.len()).collect();
-        heap_sort(&mut self.order, |one, other| {
-            (self.events[*one].lamport, one).cmp(&(self.events[*other].lamport, other))
-        });
+        self.order.sort_by_key(|it| (self.events[*it].lamport, *it));
         Ok(())
     }
 
