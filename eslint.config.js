@@ -124,7 +124,7 @@ export default [
   { files: ["www/**/*.css"], language: "css/css", rules: { "css/use-baseline": ["error", { available: year, ...BEYOND_BASELINE }] } },
   { files: ["{www,src,crates}/**/*.js"], languageOptions: { globals: globals.browser } },
   { files: ["xtask/**"], languageOptions: { globals: globals.nodeBuiltin } },
-  { files: ["packages/npm/**", "src/cli/shake/hooks/**"], languageOptions: { globals: globals.node } },
+  { files: ["packages/npm/**", "crates/cli/src/shake/hooks/**"], languageOptions: { globals: globals.node } },
   // Programs for Build are scripts with its API.
   {
     files: ["tests/e2e/build/{styles,written}/**", "tests/compatibility/**/*.wrong.js"],

@@ -73,7 +73,7 @@
 //!  ring picture · golden files · digests          (output)
 //! ```
 //!
-//! This package contains the page and the command line. The crates below them form layers. Each is
+//! This package is the page in the browser, and the program's `main`. The crates below it form layers. They are
 //! re-exported here, so that one dependency is enough:
 //!
 //! | crate | here | contents |
@@ -87,7 +87,8 @@
 //! | `ringscope-judge` | | Build: a student's program as a protocol, and the search for a run that breaks it |
 //! | `ringscope-js` | [`js`] | the JavaScript API |
 //! | `ringscope-page` | | the page without a browser |
-//! | `ringscope` | `web`, `cli` | the browser half of the page; the command line and DynamoDB's protocol over HTTP (native only) |
+//! | `ringscope-cli` | `cli` | the command line, and DynamoDB's protocol over HTTP (native only) |
+//! | `ringscope` | `web` | the browser half of the page |
 //!
 //! Nothing below the page knows that a screen exists. Each crate has a program in its `examples`.
 //!
@@ -102,10 +103,7 @@
 //! | reading and changing this code | `architecture.md`, `contributing.md`, `compatibility.md`, `performance.md` |
 
 #[cfg(not(target_arch = "wasm32"))]
-pub mod cli;
-#[cfg(test)]
-#[path = "../tests/sweep/mod.rs"]
-mod sweep;
+pub use ringscope_cli as cli;
 #[cfg(target_arch = "wasm32")]
 mod ui;
 

@@ -85,5 +85,15 @@ mod worker {
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    ringscope::cli::main()
+    use ringscope::cli::IncludedPage;
+
+    // `build.rs` writes these files.
+    #[cfg(has_page)]
+    let page = IncludedPage::There {
+        html: include_str!(concat!(env!("OUT_DIR"), "/page/ringscope.html")),
+        others: include!(concat!(env!("OUT_DIR"), "/others.rs")),
+    };
+    #[cfg(not(has_page))]
+    let page = IncludedPage::Missing { advice: env!("RINGSCOPE_GET_PAGE") };
+    ringscope::cli::run(&Vec::from_iter(std::env::args_os()), page)
 }

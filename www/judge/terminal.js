@@ -1,4 +1,4 @@
-// The judge in Node, for src/cli/attack. It reads three lines: judge.wasm and quickjs.wasm in base64, and a job.
+// The judge in Node, for crates/cli/src/attack. It reads three lines: judge.wasm and quickjs.wasm in base64, and a job.
 // It writes a line for each report.
 
 /// <reference types="node" />

@@ -333,7 +333,7 @@ mod tests {
         let manifest: Value = serde_json::from_str(&repository("package.json")).unwrap();
         assert_eq!(manifest["engines"]["node"], format!(">={OLDEST_NODE}"));
         let constant = format!("const OLDEST_NODE: u32 = {OLDEST_NODE};");
-        assert!(repository("src/cli/attack/judge.rs").contains(&constant));
+        assert!(repository("crates/cli/src/attack/judge.rs").contains(&constant));
         for name in ["pages", "release", "test"] {
             let workflow = repository(&format!(".github/workflows/{name}.yml"));
             for version in

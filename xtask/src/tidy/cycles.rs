@@ -1,5 +1,5 @@
 //! Refuses import cycles between the top-level modules of each crate, and between the modules
-//! directly inside `src/ui` and inside `src/cli`.
+//! directly inside `src/ui`.
 //!
 //! Every path counts: in a `use`, a type, an expression, or a macro such as `html!`. A name that is
 //! imported through the root counts for the module that it comes from, and for none if it comes
@@ -14,8 +14,8 @@ use super::resolve::route;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// Modules of the root package that are checked like crates.
-const LARGE: [&str; 2] = ["ui", "cli"];
+/// The module of the root package that is checked like a crate.
+const UI: &str = "ui";
 
 /// For each module, the modules that it imports, each with the first path that does so.
 type Graph<'a> = BTreeMap<&'a str, BTreeMap<&'a str, &'a Path<'a>>>;
@@ -23,7 +23,7 @@ type Graph<'a> = BTreeMap<&'a str, BTreeMap<&'a str, &'a Path<'a>>>;
 pub fn check(of: &Crate) -> Vec<String> {
     let mut complaints = check_inside(of, &[]);
     if of.folder == "src" {
-        complaints.extend(LARGE.iter().flat_map(|module| check_inside(of, &[module])));
+        complaints.extend(check_inside(of, &[UI]));
     }
     complaints
 }
@@ -138,7 +138,7 @@ mod tests {
 
     #[test]
     fn the_page_and_the_command_line_are_checked_inside() {
-        for (folder, number) in [("ui", 1), ("cli", 1), ("other", 0)] {
+        for (folder, number) in [("ui", 1), ("other", 0)] {
             let file = |name| format!("src/{folder}/{name}.rs");
             let found = complaints(&[
                 (&file("mod"), "pub use a::A;"),

@@ -204,7 +204,7 @@ mod tests {
                 "crates/page/src/a.rs",
                 "/// text!(\"doc\")\ntext!(\"a\\u{2019}s\"); L { code: \"de\" }",
             ),
-            ("src/cli/a.rs", "text!(\"b\"); L { code: \"fr\" }"),
+            ("crates/cli/src/a.rs", "text!(\"b\"); L { code: \"fr\" }"),
             (
                 "src/ui/a.rs",
                 "html! { <p>{ text!(\"c \\\n  d\") }</p> } #[test] fn f() { text!(\"e\") }",
