@@ -17,7 +17,7 @@ use ringscope::ring::{
     Basis, Change, Forecast, Placement, PreferenceLists, Ring, Token, Weight, Zone,
 };
 use ringscope::sim::{Command, Exponent, Keys, Routing, Workload};
-use ringscope_page::practice::{Exercise, Kind, Line};
+use ringscope_course::practice::{Exercise, Kind, Line};
 
 #[path = "balance/mod.rs"]
 mod balance;

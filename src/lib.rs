@@ -86,7 +86,7 @@
 //! | `ringscope-lab` | [`lab`] | campaigns of seeded runs with faults, and their checks |
 //! | `ringscope-judge` | | Build: a student's program as a protocol, and the search for a run that breaks it |
 //! | `ringscope-js` | [`js`] | the JavaScript API |
-//! | `ringscope-page` | | the page without a browser |
+//! | `ringscope-page`, `ringscope-course` | | the playground and the course, without a browser |
 //! | `ringscope-cli` | `cli` | the command line, and DynamoDB's protocol over HTTP (native only) |
 //! | `ringscope` | `web` | the browser half of the page |
 //!

@@ -8,9 +8,9 @@ use ringscope::api::Call;
 use ringscope::base::{ClientId, Region};
 use ringscope::lab::Anomaly;
 use ringscope::scenario::{Line, Session, parse};
+use ringscope_course::chapters::Course;
+use ringscope_course::practice::Kind;
 use ringscope_page::address::Panel;
-use ringscope_page::course::Course;
-use ringscope_page::practice::Kind;
 use ringscope_page::shell::places::{destination_named, tabs};
 
 use super::read;

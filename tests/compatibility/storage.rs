@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use ringscope::base::Result;
 use ringscope::scenario::{Session, parse};
 use ringscope::sim::World;
+use ringscope_course::lessons::StoredProgress;
 use ringscope_page::history::snapshots::{SnapshotStore, TextStore};
-use ringscope_page::lessons::StoredProgress;
 use ringscope_page::storage::TextStorage;
 
 use super::{kept, read};

@@ -93,7 +93,7 @@ test.main("the buttons below the ring play a stale read in captioned steps", asy
   assert.deepEqual(page.complaints, []);
 });
 
-// The tests in crates/page/src/ring/tests/geometry.rs rely on these rooms, and on estimated widths of text.
+// The checks in crates/page/src/ring/flaws.rs rely on these rooms, and on estimated widths of text.
 test.main("texts stay inside their boxes, on a ring of the size that the layout's tests assume", async () => {
   const page = await loaded();
   await commands(page, `put Airports DEN '{"WOMBAT":"Übergröße"}'`, "pause A", "crash C");

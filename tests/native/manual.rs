@@ -4,9 +4,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use ringscope::scenario::Session;
-use ringscope_page::course::Course;
-use ringscope_page::lessons::glossary::Glossary;
-use ringscope_page::practice::Kind;
+use ringscope_course::chapters::Course;
+use ringscope_course::lessons::glossary::Glossary;
+use ringscope_course::practice::Kind;
 
 fn at(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path)

@@ -73,7 +73,7 @@ function hasSavedWork() {
 }
 
 /**
- * Whether an earlier visit has stored its place in a lesson: see crates/page/src/lessons/identity.rs.
+ * Whether an earlier visit has stored its place in a lesson: see crates/course/src/lessons/identity.rs.
  * @param {string} lesson its name or address
  */
 function hasPlace(lesson) {

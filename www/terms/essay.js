@@ -1,5 +1,5 @@
 // Marks the terms of the glossary in the essay, each where it first appears in a section.
-// crates/page/src/lessons/glossary.rs describes the glossary's file.
+// crates/course/src/lessons/glossary.rs describes the glossary's file.
 
 import { explainTerms } from "./meaning.js";
 

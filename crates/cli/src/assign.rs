@@ -9,11 +9,11 @@ use percent_encoding::percent_decode_str;
 use super::files::save;
 use super::reading::read_text;
 use super::serve::page::{self, Bundled, files_in};
+use ringscope_course::chapters::Course;
+use ringscope_course::homework::handout::{self, BankSize, Stock};
+use ringscope_course::homework::{Assignment, MOST_TRIES, Task, package, pool};
+use ringscope_course::practice::Line;
 use ringscope_engine::base::{Error, Result};
-use ringscope_page::course::Course;
-use ringscope_page::homework::handout::{self, BankSize, Stock};
-use ringscope_page::homework::{Assignment, MOST_TRIES, Task, package, pool};
-use ringscope_page::practice::Line;
 
 /// Make homework, an exam on paper or a question bank, and print the assignment's file.
 #[derive(clap::Args)]

@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
+use ringscope_course::practice::{Exercise, Kind, Line};
 use ringscope_engine::base::{Result, joined, quoted};
 use ringscope_page::drawing::picture::Facts;
-use ringscope_page::practice::{Exercise, Kind, Line};
 
 /// Print an exercise of Practice with its solution.
 ///

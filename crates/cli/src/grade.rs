@@ -6,13 +6,13 @@ use super::attack::{Judge, Page};
 use super::files::save;
 use super::output::printable;
 use super::reading::{decode, read_text};
-use ringscope_engine::base::{Error, Result};
-use ringscope_judge::LONGEST_GRADING_S;
-use ringscope_page::homework::{
+use ringscope_course::homework::{
     Assignment, Filled, FrequentMistake, Gradebook, Sender, Sheet, Submission, Task, WrongAnswer,
     download,
 };
-use ringscope_page::practice::Attempt;
+use ringscope_course::practice::Attempt;
+use ringscope_engine::base::{Error, Result};
+use ringscope_judge::LONGEST_GRADING_S;
 
 /// The width to which a column is filled up at most.
 const WIDEST: usize = 60;

@@ -4,10 +4,10 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use super::reading::{advice, read_text};
+use ringscope_course::lessons::slips;
+use ringscope_course::practice::Exercise;
 use ringscope_judge::LevelFile;
 use ringscope_lab::challenge::{File, review};
-use ringscope_page::lessons::slips;
-use ringscope_page::practice::Exercise;
 use ringscope_scenario::lesson::{Lesson, rehearse};
 
 /// The number of runs against each fix of a challenge.

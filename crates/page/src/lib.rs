@@ -15,12 +15,7 @@
 //! | [`views`] | the pictures beside the ring: one for each mechanism, and the trace of all events |
 //! | [`inspector`] | facts about the selected node, item, message or request |
 //! | [`why`] | the explanation of a result, in the reader's words |
-//! | [`course`] | the place Learn: its chapters, and what the reader has finished |
-//! | [`lessons`] | also in Learn: a lesson, and the reader's progress in it |
-//! | [`challenges`] | also in Learn: the turns of a challenge, and the stars |
-//! | [`build`] | also in Learn: a student's own node, and the run that breaks it |
-//! | [`practice`] | also in Learn: exercises, their marking and their solutions |
-//! | [`homework`] | also in Learn: assignments, submissions and grades |
+//! | [`learn`] | the tabs of the place Learn; the crate `ringscope-course` has their contents |
 //! | [`data`] | the place Data: requests to tables, SDK code, backups |
 //! | [`cluster`] | the place Cluster: faults, hints, suspicions, changes of ownership |
 //! | [`load`] | the place Load: activity, comparisons, the search for an anomaly |
@@ -47,13 +42,10 @@
 //!
 //! [`shell`] is above the features: it lists the places, and assembles the view.
 //!
-//! This crate serves `src/ui` and some subcommands, and changes with them. Must not depend on: the browser.
+//! This crate serves `src/ui` and some subcommands, and changes with them. Must not depend on: the browser, the course.
 
 pub mod address;
-pub mod build;
-pub mod challenges;
 pub mod cluster;
-pub mod course;
 pub mod data;
 pub mod drawing;
 pub mod figure;
@@ -61,14 +53,12 @@ pub mod files;
 pub mod given_ring;
 pub mod help;
 pub mod history;
-pub mod homework;
 pub mod host;
 pub mod inspector;
 pub mod item;
 pub mod item_loader;
-pub mod lessons;
+pub mod learn;
 pub mod load;
-pub mod practice;
 pub mod ring;
 pub mod saving;
 pub mod session;

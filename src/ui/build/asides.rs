@@ -7,8 +7,8 @@ use super::on_open;
 use super::state::{Aside, Open};
 use crate::ui::driver::Handle;
 use crate::ui::{platform, share};
-use ringscope_page::build::link::Link;
-use ringscope_page::lessons::Origin;
+use ringscope_course::build::link::Link;
+use ringscope_course::lessons::Origin;
 use ringscope_page::share::{Wishes, task_frame, task_link};
 use ringscope_page::{later, text};
 

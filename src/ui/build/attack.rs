@@ -8,8 +8,8 @@ use super::judge::Judge;
 use super::state::{Build, Open};
 use crate::base::{Error, Result};
 use crate::ui::platform;
+use ringscope_course::build::results::Role;
 use ringscope_judge::{Case, Job, LONGEST_ATTACK_S, Task, Verdict};
-use ringscope_page::build::results::Role;
 use ringscope_page::text;
 
 /// A sequence of jobs. Each of its methods fails once the work was stopped.

@@ -10,8 +10,9 @@ use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::frame::{Back, Header};
 use crate::ui::widgets::{PanelProps, Slot, popovers};
+use ringscope_course::lessons::Origin;
 use ringscope_page::address::Activity;
-use ringscope_page::lessons::{BUILD, GRADE, HOMEWORK, Origin};
+use ringscope_page::learn::{BUILD, GRADE, HOMEWORK};
 use ringscope_page::text;
 
 pub fn fill(slot: Slot, PanelProps { driver, .. }: &PanelProps) -> Html {

@@ -10,9 +10,10 @@ use crate::ui::host::controls;
 use crate::ui::lessons::open_tab;
 use crate::ui::platform;
 use crate::ui::widgets::{draft, frame};
-use ringscope_page::build::stored::passed_key;
-use ringscope_page::lessons::index::Kind;
-use ringscope_page::lessons::{BUILD, COURSE, Listed};
+use ringscope_course::build::stored::passed_key;
+use ringscope_course::lessons::Listed;
+use ringscope_course::lessons::index::Kind;
+use ringscope_page::learn::{BUILD, COURSE};
 use ringscope_page::text;
 
 fn is_won(level: &Listed) -> bool {

@@ -30,9 +30,9 @@ use super::widgets::frame::{self, Enter, Frame};
 use super::widgets::{Draw, Fill, PanelProps};
 use crate::base::Result;
 pub use opening::Assigned;
+use ringscope_course::build::playback::Playback;
 use ringscope_page::address::Activity;
-use ringscope_page::build::playback::Playback;
-use ringscope_page::lessons::BUILD;
+use ringscope_page::learn::BUILD;
 use ringscope_page::text;
 use state::{Build, Open};
 

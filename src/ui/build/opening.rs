@@ -15,13 +15,14 @@ use crate::ui::lessons::course::Index;
 use crate::ui::lessons::{Handover, open_task_id};
 use crate::ui::platform;
 use crate::ui::widgets::{draft, frame};
+use ringscope_course::build::link::Link;
+use ringscope_course::build::results::Results;
+use ringscope_course::build::stored::{draft_key, passed_key};
+use ringscope_course::lessons::index::Kind;
+use ringscope_course::lessons::{LessonError, Origin, origin};
 use ringscope_judge::LevelFile;
 use ringscope_page::address::{Destination, Tab, code_of_fragment, with_tab};
-use ringscope_page::build::link::Link;
-use ringscope_page::build::results::Results;
-use ringscope_page::build::stored::{draft_key, passed_key};
-use ringscope_page::lessons::index::Kind;
-use ringscope_page::lessons::{BUILD, COURSE, GRADE, HOMEWORK, LessonError, Origin, origin};
+use ringscope_page::learn::{BUILD, COURSE, GRADE, HOMEWORK};
 use ringscope_page::text;
 
 /// A level of an assignment.

@@ -10,12 +10,12 @@ use crate::ui::driver::{Feature, Handle};
 use crate::ui::lessons::markdown;
 use crate::ui::ring::status::sign;
 use crate::ui::widgets::tone_class;
-use ringscope_page::build::playback::{Playback, Subject};
-use ringscope_page::build::results::{Results, Role};
-use ringscope_page::build::story;
-use ringscope_page::build::values::whole;
-use ringscope_page::challenges::words::verb;
-use ringscope_page::lessons::index::Kind;
+use ringscope_course::build::playback::{Playback, Subject};
+use ringscope_course::build::results::{Results, Role};
+use ringscope_course::build::story;
+use ringscope_course::build::values::whole;
+use ringscope_course::challenges::words::verb;
+use ringscope_course::lessons::index::Kind;
 use ringscope_page::text;
 
 pub fn card(open: &Open, state: &State, driver: &Handle) -> Html {

@@ -12,12 +12,13 @@ use super::judge::Judge;
 use crate::ui::driver::{Access, Feature};
 use crate::ui::platform;
 use crate::ui::widgets::draft;
+use ringscope_course::build::playback::Playback;
+use ringscope_course::build::results::Results;
+use ringscope_course::build::stored::{draft_key, passed_key};
+use ringscope_course::lessons::{Listed, Origin};
 use ringscope_judge::LevelFile;
 use ringscope_page::address::Tab;
-use ringscope_page::build::playback::Playback;
-use ringscope_page::build::results::Results;
-use ringscope_page::build::stored::{draft_key, passed_key};
-use ringscope_page::lessons::{BUILD, Listed, Origin};
+use ringscope_page::learn::BUILD;
 use ringscope_page::session::Cue;
 
 /// The real time of a turn, and of a whole run at most, in milliseconds.

@@ -14,8 +14,8 @@ use crate::protocol::Address;
 use crate::ui::driver::Handle;
 use crate::ui::widgets::hooks::use_size;
 use crate::ui::widgets::tone_class;
+use ringscope_course::build::playback::{Arrow, Playback};
 use ringscope_judge::Level;
-use ringscope_page::build::playback::{Arrow, Playback};
 use ringscope_page::text;
 
 /// Of a long run, this many turns before and after the current one are listed.

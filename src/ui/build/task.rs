@@ -12,10 +12,10 @@ use crate::ui::platform;
 use crate::ui::widgets::code_field::CodeField;
 use crate::ui::widgets::draft;
 use crate::ui::widgets::goals::goal;
+use ringscope_course::build::playback::Subject;
+use ringscope_course::build::stored::{draft_key, others_key};
+use ringscope_course::build::words;
 use ringscope_page::address::Activity;
-use ringscope_page::build::playback::Subject;
-use ringscope_page::build::stored::{draft_key, others_key};
-use ringscope_page::build::words;
 use ringscope_page::text;
 
 pub const EDITOR: &str = "build-code";

@@ -11,9 +11,9 @@ use crate::ui::platform;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::board::{Board, Drawn};
 use crate::ui::widgets::drawing::facts;
-use ringscope_page::challenges::Playing;
-use ringscope_page::challenges::diagram::{self, Buttons};
-use ringscope_page::challenges::tree::Part;
+use ringscope_course::challenges::Playing;
+use ringscope_course::challenges::diagram::{self, Buttons};
+use ringscope_course::challenges::tree::Part;
 use ringscope_page::drawing::picture::{Area, Picture};
 use ringscope_page::session::{Action, Choice};
 

@@ -12,7 +12,7 @@ use crate::ui::lessons::Handover;
 use crate::ui::widgets::frame::{Back, Header};
 use crate::ui::widgets::popovers;
 use crate::ui::widgets::stars::stars;
-use ringscope_page::lessons::{CHALLENGES, GRADE};
+use ringscope_page::learn::{CHALLENGES, GRADE};
 use ringscope_page::session::Action;
 use ringscope_page::text;
 

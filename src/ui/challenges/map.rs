@@ -10,10 +10,11 @@ use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::frame;
 use crate::ui::widgets::stars::stars;
+use ringscope_course::challenges::Record;
+use ringscope_course::lessons::Listed;
+use ringscope_course::lessons::index::Kind;
 use ringscope_page::address::Destination;
-use ringscope_page::challenges::Record;
-use ringscope_page::lessons::index::Kind;
-use ringscope_page::lessons::{COURSE, Listed};
+use ringscope_page::learn::COURSE;
 use ringscope_page::text;
 
 const FIRST: &str = "yesterdays-news";

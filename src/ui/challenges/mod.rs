@@ -24,7 +24,7 @@ use super::widgets::goals::goal;
 use super::widgets::hooks::reveal;
 use super::widgets::{Draw, Fill, PanelProps, Slot};
 use ringscope_page::address::{Activity, Destination};
-use ringscope_page::lessons::CHALLENGES;
+use ringscope_page::learn::CHALLENGES;
 use ringscope_page::text;
 pub use state::Challenges;
 use state::{ChallengeState, Open};

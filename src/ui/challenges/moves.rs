@@ -10,7 +10,7 @@ use crate::ui::platform;
 use crate::ui::ring::menu::{beside, escape};
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::hooks::use_size;
-use ringscope_page::challenges::picture::Standing;
+use ringscope_course::challenges::picture::Standing;
 use ringscope_page::drawing::geometry::{CENTRE, Rect};
 use ringscope_page::ring::layout::Layout;
 use ringscope_page::session::selection::Selection;

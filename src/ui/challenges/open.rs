@@ -13,7 +13,7 @@ use crate::ui::driver::Handle;
 use crate::ui::host::controls;
 use crate::ui::lessons::markdown;
 use crate::ui::widgets::PanelProps;
-use ringscope_page::challenges::{Phase, Play, Playing, words};
+use ringscope_course::challenges::{Phase, Play, Playing, words};
 use ringscope_page::text;
 
 pub fn challenge(open: &Open, state: &ChallengeState, props: &PanelProps) -> Html {

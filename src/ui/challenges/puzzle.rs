@@ -11,8 +11,8 @@ use crate::lab::challenge::puzzle::Control;
 use crate::ui::driver::Handle;
 use crate::ui::lessons::markdown;
 use crate::ui::widgets::PanelProps;
-use ringscope_page::challenges::Solving;
-use ringscope_page::challenges::replay::Progress;
+use ringscope_course::challenges::Solving;
+use ringscope_course::challenges::replay::Progress;
 use ringscope_page::session::{Action, Choice};
 use ringscope_page::text;
 

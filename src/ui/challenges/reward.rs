@@ -9,9 +9,9 @@ use crate::ui::lessons::course;
 use crate::ui::platform;
 use crate::ui::share::{CopyBlock, local_notice};
 use crate::ui::widgets::stars::stars;
+use ringscope_course::challenges::Playing;
+use ringscope_course::lessons::Origin;
 use ringscope_page::address::{Activity, with_moves};
-use ringscope_page::challenges::Playing;
-use ringscope_page::lessons::Origin;
 use ringscope_page::share::own_text;
 use ringscope_page::text;
 

@@ -7,7 +7,7 @@ use super::Driver;
 use crate::base::{ClientId, Error, Result};
 use crate::scenario::Line;
 use ringscope_page::address::Place;
-use ringscope_page::lessons;
+use ringscope_page::learn;
 use ringscope_page::session::FollowUp;
 use ringscope_page::session::on_demand::{Code, not_loaded};
 
@@ -116,8 +116,8 @@ impl Driver {
 
     /// Whether the open place shows a lesson.
     pub(super) fn is_in_lesson(&self) -> bool {
-        let is_in_learn = self.started.place.get().is_none_or(|place| place == lessons::PLACE);
-        is_in_learn && self.open_in(lessons::LESSONS).is_some()
+        let is_in_learn = self.started.place.get().is_none_or(|place| place == learn::PLACE);
+        is_in_learn && self.open_in(learn::LESSONS).is_some()
     }
 
     /// Notes which place is open.

@@ -6,8 +6,8 @@ use std::rc::Rc;
 
 use super::Handle;
 use crate::base::{NodeId, Result};
+use ringscope_course::lessons::Origin;
 use ringscope_page::address::Tab;
-use ringscope_page::lessons::Origin;
 use ringscope_page::session::{Cue, FollowUp, PageSession};
 
 /// State with behaviour, such as the open lesson or the painter of the ring.

@@ -19,11 +19,12 @@ use crate::ui::widgets::draft as stored;
 use crate::ui::widgets::fields::typed_value;
 use crate::ui::widgets::hooks::use_text;
 use crate::ui::{platform, practice};
-use ringscope_page::course::{Chapter, Course};
-use ringscope_page::homework::handout::{BankSize, Stock};
-use ringscope_page::homework::{Assignment, Content, Kind, Task, image_type};
-use ringscope_page::lessons::{ASSIGN, Listed, slips};
-use ringscope_page::practice::Kind as Skill;
+use ringscope_course::chapters::{Chapter, Course};
+use ringscope_course::homework::handout::{BankSize, Stock};
+use ringscope_course::homework::{Assignment, Content, Kind, Task, image_type};
+use ringscope_course::lessons::{Listed, slips};
+use ringscope_course::practice::Kind as Skill;
+use ringscope_page::learn::ASSIGN;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::text;
 

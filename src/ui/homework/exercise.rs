@@ -10,8 +10,8 @@ use crate::base::Result;
 use crate::ui::driver::Feature;
 use crate::ui::platform;
 use crate::ui::practice::{Act, Card, Posed, seed};
-use ringscope_page::homework::{Student, Turn, points};
-use ringscope_page::practice::Attempt;
+use ringscope_course::homework::{Student, Turn, points};
+use ringscope_course::practice::Attempt;
 use ringscope_page::text;
 
 const TITLE: &str = "exercise-title";

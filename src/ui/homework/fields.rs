@@ -12,7 +12,7 @@ use crate::ui::lessons::open_tab;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::fields::{chosen_files, path_of};
 use ringscope_page::address::Tab;
-use ringscope_page::lessons::LESSONS;
+use ringscope_page::learn::LESSONS;
 use ringscope_page::text;
 
 type Take = fn(&Rc<Homework>, Vec<(String, File)>);

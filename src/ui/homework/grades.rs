@@ -12,9 +12,9 @@ use super::state::Homework;
 use crate::ui::driver::Handle;
 use crate::ui::lessons::markdown;
 use crate::ui::widgets::{PanelProps, manual};
+use ringscope_course::homework::{Content, Gradebook, Kind, Mark, Point, Row, score};
 use ringscope_page::help;
-use ringscope_page::homework::{Content, Gradebook, Kind, Mark, Point, Row, score};
-use ringscope_page::lessons::GRADE;
+use ringscope_page::learn::GRADE;
 use ringscope_page::text;
 
 #[component]

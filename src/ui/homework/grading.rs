@@ -11,11 +11,12 @@ use crate::ui::challenges::Challenges;
 use crate::ui::driver::{Driver, Feature};
 use crate::ui::lessons::OpenTask;
 use crate::ui::platform::{self, Unsaved};
-use ringscope_judge::{Job, LONGEST_GRADING_S};
-use ringscope_page::homework::{
+use ringscope_course::homework::{
     Content, Gradebook, Kind, Point, Sender, Sheet, Submission, code_in, download, proof_of_run,
 };
-use ringscope_page::lessons::{GRADE, Origin};
+use ringscope_course::lessons::Origin;
+use ringscope_judge::{Job, LONGEST_GRADING_S};
+use ringscope_page::learn::GRADE;
 use ringscope_page::session::on_demand::{Code, not_loaded};
 use ringscope_page::text;
 

@@ -14,8 +14,8 @@ use crate::ui::widgets::board::{Board, Drawn};
 use crate::ui::widgets::drawing::facts;
 use crate::ui::widgets::fields::{chosen_value, options, typed};
 use crate::ui::widgets::hooks::use_text;
-use ringscope_page::homework::{Task, pool};
-use ringscope_page::practice::{Exercise, Field, LEVELS, Line};
+use ringscope_course::homework::{Task, pool};
+use ringscope_course::practice::{Exercise, Field, LEVELS, Line};
 use ringscope_page::text;
 
 type Change = Box<dyn FnOnce(&mut Task) -> Result<()>>;

@@ -9,10 +9,10 @@ use super::state::Homework;
 use crate::base::Result;
 use crate::ui::platform;
 use crate::ui::widgets::fields::{checkbox, chosen_value, list, typed, unlabelled};
+use ringscope_course::homework::handout::{self, BankSize, Stock};
+use ringscope_course::homework::{Assignment, MOST_TRIES, Task, package, pool};
 use ringscope_page::address::Destination;
-use ringscope_page::homework::handout::{self, BankSize, Stock};
-use ringscope_page::homework::{Assignment, MOST_TRIES, Task, package, pool};
-use ringscope_page::lessons::HOMEWORK;
+use ringscope_page::learn::HOMEWORK;
 use ringscope_page::text;
 
 /// Returns the button that saves a file of the draft. `id` and `ending` are parts of its id and its name.

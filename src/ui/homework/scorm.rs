@@ -5,7 +5,7 @@ use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
 use crate::ui::platform;
-use ringscope_page::homework::Api;
+use ringscope_course::homework::Api;
 
 /// The number of frames around the page in which the API is looked for.
 const MOST_FRAMES: usize = 20;

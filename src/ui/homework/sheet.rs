@@ -9,7 +9,7 @@ use super::fields::files;
 use super::grading::save;
 use super::state::{Homework, HomeworkState, OpenSheet, about, read};
 use crate::ui::widgets::fields::{chosen_value, list};
-use ringscope_page::homework::{Filled, Gradebook};
+use ringscope_course::homework::{Filled, Gradebook};
 use ringscope_page::text;
 
 pub fn sheet(state: &HomeworkState, book: &Gradebook, homework: &Rc<Homework>) -> Html {

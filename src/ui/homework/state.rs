@@ -11,12 +11,12 @@ use super::{EMBEDDED, is_awaited};
 use crate::base::{Error, Result};
 use crate::ui::driver::{Access, Driver, Feature};
 use crate::ui::platform;
-use ringscope_page::address::{Destination, Tab, assignment_of_query};
-use ringscope_page::homework::{
+use ringscope_course::homework::{
     Assignment, Gradebook, Kind, LARGEST, Sender, Sheet, Student, Submission, Turn, download,
     too_large,
 };
-use ringscope_page::lessons::{ASSIGN, GRADE, HOMEWORK};
+use ringscope_page::address::{Destination, Tab, assignment_of_query};
+use ringscope_page::learn::{ASSIGN, GRADE, HOMEWORK};
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::text;
 

@@ -15,12 +15,13 @@ use crate::ui::challenges::Challenges;
 use crate::ui::driver::Feature;
 use crate::ui::lessons::{Lessons, OpenTask};
 use crate::ui::platform;
-use ringscope_page::address::Destination;
-use ringscope_page::homework::{
+use ringscope_course::homework::{
     Assignment, CourseSystem, Home, Point, Student, Submission, proof_of_code, proof_of_run,
     storage_key,
 };
-use ringscope_page::lessons::{CHALLENGES, HOMEWORK, LESSONS, Origin, TaskId};
+use ringscope_course::lessons::{Origin, TaskId};
+use ringscope_page::address::Destination;
+use ringscope_page::learn::{CHALLENGES, HOMEWORK, LESSONS};
 use ringscope_page::text;
 
 /// In the fragment, marks the entry of the browser's history that tasks are opened in.

@@ -14,8 +14,8 @@ use crate::ui::platform;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::fields::typed;
 use crate::ui::widgets::hooks::use_text;
-use ringscope_page::homework::{CourseSystem, Mark, Marks, Student, Submission, points};
-use ringscope_page::lessons::{ASSIGN, GRADE, HOMEWORK};
+use ringscope_course::homework::{CourseSystem, Mark, Marks, Student, Submission, points};
+use ringscope_page::learn::{ASSIGN, GRADE, HOMEWORK};
 use ringscope_page::text;
 
 #[component]

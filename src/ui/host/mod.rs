@@ -44,8 +44,8 @@ use crate::ui::driver::{Clients, Feature, Handle};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use js_sys::{Array, Function};
+use ringscope_course::lessons::GoalNews;
 use ringscope_page::host::{Message, VERSION};
-use ringscope_page::lessons::GoalNews;
 use wasm_bindgen::closure::Closure;
 
 pub use height::NEW_CONTENT;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use super::state::Lessons;
 use crate::base::NodeId;
 use crate::ui::platform;
-use ringscope_page::lessons::LessonProgress;
-use ringscope_page::lessons::progress::Asking;
+use ringscope_course::lessons::LessonProgress;
+use ringscope_course::lessons::progress::Asking;
 use ringscope_page::session::Cue;
 
 impl Lessons {

@@ -11,10 +11,11 @@ use crate::ui::driver::Feature;
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::widgets::draft;
+use ringscope_course::lessons::origin::DRAFT;
+use ringscope_course::lessons::prose::RingPlace;
+use ringscope_course::lessons::{Check, LessonProgress, Origin};
 use ringscope_page::address::Destination;
-use ringscope_page::lessons::origin::DRAFT;
-use ringscope_page::lessons::prose::RingPlace;
-use ringscope_page::lessons::{self, Check, LessonProgress, Origin};
+use ringscope_page::learn;
 use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
 
@@ -45,7 +46,7 @@ impl Lessons {
         let (this, text) = (Rc::clone(self), text.to_owned());
         wasm_bindgen_futures::spawn_local(async move {
             this.begin_lesson(Origin::File(DRAFT.to_owned()), &text).await;
-            this.driver.open(Destination::Tab(lessons::LESSONS));
+            this.driver.open(Destination::Tab(learn::LESSONS));
             // Once the dialog has closed, since the page behind it cannot take the focus.
             platform::breathe().await;
             this.change(|lessons| lessons.focus = Some("lesson-title".to_owned()));

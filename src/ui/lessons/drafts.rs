@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::authoring::{DRAFT_KEY, EDITOR};
 use crate::ui::platform;
 use crate::ui::widgets::draft as stored;
-use ringscope_page::lessons::draft::EXAMPLE;
+use ringscope_course::lessons::draft::EXAMPLE;
 use ringscope_page::text;
 
 const OTHERS_KEY: &str = "ringscope/lesson-drafts";

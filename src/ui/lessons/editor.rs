@@ -18,10 +18,10 @@ use crate::ui::widgets::fields::edit;
 use crate::ui::widgets::hooks::{use_flag, use_text};
 use crate::ui::widgets::manual;
 use crate::ui::widgets::{PanelProps, draft as stored};
+use ringscope_course::homework::Task;
+use ringscope_course::lessons::draft::EXAMPLE;
+use ringscope_course::lessons::{Check, Draft};
 use ringscope_page::help;
-use ringscope_page::homework::Task;
-use ringscope_page::lessons::draft::EXAMPLE;
-use ringscope_page::lessons::{Check, Draft};
 use ringscope_page::text;
 
 /// The solution runs when nothing has been typed for this long, in milliseconds.

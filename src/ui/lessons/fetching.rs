@@ -11,9 +11,9 @@ use crate::lab::challenge;
 use crate::ui::driver::Feature;
 use crate::ui::lessons::course::Index;
 use crate::ui::{platform, share};
+use ringscope_course::chapters::progress::note_opened;
+use ringscope_course::lessons::{LessonError, Origin, origin};
 use ringscope_judge::LevelFile;
-use ringscope_page::course::progress::note_opened;
-use ringscope_page::lessons::{LessonError, Origin, origin};
 use ringscope_page::share::own_text;
 use ringscope_page::text;
 

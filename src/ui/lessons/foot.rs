@@ -9,7 +9,7 @@ use super::on;
 use super::state::Lessons;
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::lessons::course::{self, Index};
-use ringscope_page::lessons::LessonProgress;
+use ringscope_course::lessons::LessonProgress;
 use ringscope_page::text;
 
 /// The button that leads on. It keeps its element, and so the focus, when it changes.

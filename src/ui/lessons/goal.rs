@@ -7,8 +7,8 @@ use super::prose::{with_events, with_terms};
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::lessons::Lessons;
 use crate::ui::widgets::terms::Terms;
-use ringscope_page::lessons::progress::Point;
-use ringscope_page::lessons::{LessonProgress, Shown};
+use ringscope_course::lessons::progress::Point;
+use ringscope_course::lessons::{LessonProgress, Shown};
 use ringscope_page::text;
 
 /// The task of a goal, with its state.

@@ -4,8 +4,9 @@
 use std::cell::RefCell;
 
 use crate::ui::driver::{Access, Feature};
+use ringscope_course::lessons::Origin;
 use ringscope_page::address::Destination;
-use ringscope_page::lessons::{ASSIGN, BUILD, CHALLENGES, Origin};
+use ringscope_page::learn::{ASSIGN, BUILD, CHALLENGES};
 
 pub struct Handover {
     driver: Access,

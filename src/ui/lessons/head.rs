@@ -13,9 +13,9 @@ use crate::ui::lessons::course::Index;
 use crate::ui::platform;
 use crate::ui::widgets::frame::{Back, Header};
 use crate::ui::widgets::popovers;
+use ringscope_course::lessons::progress::needs_playground;
+use ringscope_course::lessons::{LessonProgress, Listed, Origin};
 use ringscope_page::address::Address;
-use ringscope_page::lessons::progress::needs_playground;
-use ringscope_page::lessons::{LessonProgress, Listed, Origin};
 use ringscope_page::text;
 
 pub fn header(lessons: &LessonsState, open: &LessonProgress, driver: &Handle) -> Html {
@@ -77,7 +77,7 @@ pub fn menu(lessons: &LessonsState, open: &LessonProgress, driver: &Handle) -> H
         html! { <button type="button" class="ghost" {id} {onclick}>{ label }</button> }
     };
     let is_own = !open.origin.is_task();
-    let is_draft = open.origin.name() == ringscope_page::lessons::origin::DRAFT;
+    let is_draft = open.origin.name() == ringscope_course::lessons::origin::DRAFT;
     let edit = if is_draft { text!("Edit the draft") } else { text!("Edit a copy") };
     html! {
         <>

@@ -1,8 +1,8 @@
 //! The name under which the browser stores the work on a lesson, a challenge or a level.
 
 use crate::ui::platform;
-use ringscope_page::course::former::copy_work;
-use ringscope_page::lessons::{LessonProgress, Origin, TaskId};
+use ringscope_course::chapters::former::copy_work;
+use ringscope_course::lessons::{LessonProgress, Origin, TaskId};
 
 pub fn task_id(origin: &Origin, title: &str) -> TaskId {
     TaskId::of(origin, title, &platform::resolved)

@@ -15,8 +15,8 @@ use crate::ui::driver::{Feature, Handle};
 use crate::ui::host::controls;
 use crate::ui::practice;
 use crate::ui::widgets::terms::Terms;
-use ringscope_page::lessons::{LessonProgress, Origin, Part};
-use ringscope_page::practice::Kind;
+use ringscope_course::lessons::{LessonProgress, Origin, Part};
+use ringscope_course::practice::Kind;
 use ringscope_page::session::Action;
 use ringscope_page::text;
 

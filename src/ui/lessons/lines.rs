@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::on;
 use crate::lesson::Button;
 use crate::ui::driver::Handle;
-use ringscope_page::lessons::{LessonProgress, LineState, TryLine};
+use ringscope_course::lessons::{LessonProgress, LineState, TryLine};
 use ringscope_page::text;
 
 /// Shows a group of commands; `kicker` is its heading.

@@ -10,8 +10,8 @@ use crate::ui::lessons::course::Index;
 use crate::ui::platform;
 use crate::ui::widgets::fields::{chosen_files, typed};
 use crate::ui::widgets::hooks::use_text;
+use ringscope_course::lessons::Listed;
 use ringscope_page::address::{Destination, Tab};
-use ringscope_page::lessons::Listed;
 use ringscope_page::text;
 
 /// Returns the click handler of a button that leads to another tab of Learn, and then disappears.

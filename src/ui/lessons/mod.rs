@@ -38,14 +38,14 @@ use super::platform::parts::part;
 use super::widgets::frame::{Enter, Frame};
 use super::widgets::{Draw, Fill, PanelProps, Slot};
 use crate::base::Result;
+use ringscope_course::lessons::progress::{Recorder, needs_playground};
+use ringscope_course::lessons::{Origin, StoredProgress};
 use ringscope_page::address::{Activity, Tab};
-use ringscope_page::lessons::progress::{Recorder, needs_playground};
-use ringscope_page::lessons::{Origin, StoredProgress};
 use std::rc::Rc;
 
 pub static FRAME: Frame = Frame {
     activity: Activity::Lesson,
-    tab: ringscope_page::lessons::LESSONS,
+    tab: ringscope_page::learn::LESSONS,
     panel: &LESSONS,
     slots: &SLOTS,
     opening: &OPEN,

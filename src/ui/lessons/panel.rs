@@ -11,7 +11,7 @@ use crate::ui::lessons::course::{self, Index};
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::terms::glossary;
 use crate::ui::{host, platform};
-use ringscope_page::lessons::{GoalNews, LessonError, Origin};
+use ringscope_course::lessons::{GoalNews, LessonError, Origin};
 use ringscope_page::text;
 
 #[component]

@@ -16,8 +16,9 @@ use super::state::{Lessons, Opened};
 use crate::base::Error;
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::{platform, share};
+use ringscope_course::lessons::{LessonProgress, Origin, SavedPlace};
 use ringscope_page::address::{Destination, opened_name};
-use ringscope_page::lessons::{self, LessonProgress, Origin, SavedPlace};
+use ringscope_page::learn;
 use ringscope_page::session::PageSession;
 use ringscope_page::share::record_exactly;
 use ringscope_page::text;
@@ -159,7 +160,7 @@ impl Lessons {
         });
         let Some(name) = wanted else { return self.return_to_own_cluster() };
         if opened_name(&platform::fragment()).is_none() {
-            self.driver.open(Destination::Tab(lessons::LESSONS));
+            self.driver.open(Destination::Tab(learn::LESSONS));
         }
         if !self.continue_left(&name) {
             self.open_entry(name).await;

@@ -7,7 +7,7 @@ use super::prose::{passages, with_events, words};
 use crate::lesson::{Button, Expected, Lesson};
 use crate::ui::driver::Handle;
 use crate::ui::practice;
-use ringscope_page::lessons::{Check, LessonView, Part};
+use ringscope_course::lessons::{Check, LessonView, Part};
 use ringscope_page::text;
 
 pub fn preview(lesson: &Lesson, check: Option<&Check>, driver: &Handle) -> Html {

@@ -10,8 +10,8 @@ use crate::ui::lessons::Lessons;
 use crate::ui::widgets::fields::{is_enter, typed_value};
 use crate::ui::widgets::terms::Terms;
 use crate::ui::widgets::with_nodes;
-use ringscope_page::lessons::LessonProgress;
-use ringscope_page::lessons::view::Prediction;
+use ringscope_course::lessons::LessonProgress;
+use ringscope_course::lessons::view::Prediction;
 use ringscope_page::text;
 
 /// Shows the question of the current step: with its choices, or with the answer that was given.

@@ -13,11 +13,12 @@ use crate::lesson::Lesson;
 use crate::ui::driver::{Access, Driver, Feature};
 use crate::ui::views::Views;
 use crate::ui::{host, platform, share};
-use ringscope_page::address::{Destination, Tab, asks_for_tools};
-use ringscope_page::lessons::progress::{Point, needs_playground};
-use ringscope_page::lessons::{
-    COURSE, GoalNews, LESSONS, LessonError, LessonProgress, Origin, SavedPlace, StoredProgress,
+use ringscope_course::lessons::progress::{Point, needs_playground};
+use ringscope_course::lessons::{
+    GoalNews, LessonError, LessonProgress, Origin, SavedPlace, StoredProgress,
 };
+use ringscope_page::address::{Destination, Tab, asks_for_tools};
+use ringscope_page::learn::{COURSE, LESSONS};
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::{Cue, PageSession};
 use ringscope_page::storage::TextStorage;

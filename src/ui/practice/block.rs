@@ -8,7 +8,7 @@ use yew_autoprops::autoprops;
 use super::card::{Act, Card, Posed};
 use super::seed;
 use crate::ui::platform;
-use ringscope_page::practice::{Line, Round};
+use ringscope_course::practice::{Line, Round};
 use ringscope_page::text;
 
 #[autoprops]

@@ -11,8 +11,8 @@ use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::board::{Board, Drawn};
 use crate::ui::widgets::drawing::facts;
+use ringscope_course::practice::{Attempt, Move, Round, Step, Target};
 use ringscope_page::address::{Activity, Address, without_embed};
-use ringscope_page::practice::{Attempt, Move, Round, Step, Target};
 use ringscope_page::text;
 
 /// How long a step of a solution is shown, and how much longer for each letter of its sentence.

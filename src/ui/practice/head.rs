@@ -10,9 +10,9 @@ use crate::ui::platform;
 use crate::ui::widgets::fields::{chosen_value, options};
 use crate::ui::widgets::frame::{Back, Header};
 use crate::ui::widgets::{PanelProps, Slot, popovers};
-use ringscope_page::lessons::{COURSE, PRACTICE};
-use ringscope_page::practice::skill::IN_A_ROW;
-use ringscope_page::practice::{LEVELS, Round};
+use ringscope_course::practice::skill::IN_A_ROW;
+use ringscope_course::practice::{LEVELS, Round};
+use ringscope_page::learn::{COURSE, PRACTICE};
 use ringscope_page::text;
 
 pub fn fill(slot: Slot, PanelProps { driver, .. }: &PanelProps) -> Html {

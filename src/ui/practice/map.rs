@@ -7,8 +7,8 @@ use crate::ui::driver::Handle;
 use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::frame;
-use ringscope_page::practice::skill::Skill;
-use ringscope_page::practice::{Kind, MIXED};
+use ringscope_course::practice::skill::Skill;
+use ringscope_course::practice::{Kind, MIXED};
 use ringscope_page::text;
 
 pub fn map(problem: Option<&String>, driver: &Handle) -> Html {

@@ -26,7 +26,7 @@ use super::platform::parts::part;
 use super::widgets::frame::{Enter, Frame};
 use super::widgets::{self, Draw, Fill, PanelProps};
 use ringscope_page::address::{Activity, Destination};
-use ringscope_page::lessons::PRACTICE;
+use ringscope_page::learn::PRACTICE;
 use state::Practice;
 
 pub use card::{Act, Card, Posed};

@@ -10,8 +10,8 @@ use crate::ui::platform;
 use crate::ui::share::CopyBlock;
 use crate::ui::widgets::fields::{edit, problem, typed_value};
 use crate::ui::widgets::hooks::use_flag;
+use ringscope_course::practice::{Exercise, Field, Line};
 use ringscope_page::address::Activity;
-use ringscope_page::practice::{Exercise, Field, Line};
 use ringscope_page::text;
 
 #[autoprops]

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::ui::platform;
 use crate::ui::widgets::fields::{is_enter, typed_value};
-use ringscope_page::practice::{Attempt, Choice, Input, Move, Reply, Target};
+use ringscope_course::practice::{Attempt, Choice, Input, Move, Reply, Target};
 use ringscope_page::text;
 
 pub fn rows(attempt: &Attempt, make: &Callback<Move>) -> Html {

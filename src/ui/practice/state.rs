@@ -11,9 +11,9 @@ use super::{FRAME, seed};
 use crate::ui::driver::{Access, Feature};
 use crate::ui::views::picture::take_offer;
 use crate::ui::{platform, saving};
+use ringscope_course::practice::{Line, Move, Round};
 use ringscope_page::address::{Destination, Tab};
-use ringscope_page::lessons::{ASSIGN, COURSE, PRACTICE};
-use ringscope_page::practice::{Line, Move, Round};
+use ringscope_page::learn::{ASSIGN, COURSE, PRACTICE};
 use ringscope_page::session::{Action, Cue};
 use ringscope_page::{data, text};
 

@@ -6,7 +6,7 @@ use super::card::{Act, score};
 use super::on;
 use crate::ui::driver::Handle;
 use crate::ui::widgets::frame;
-use ringscope_page::practice::{Attempt, MIXED, Round};
+use ringscope_course::practice::{Attempt, MIXED, Round};
 use ringscope_page::text;
 
 pub fn summary(round: &Round, driver: &Handle) -> Html {

@@ -147,7 +147,7 @@ impl MessagePainter {
     pub fn message_after(&self, message: Option<MessageId>) -> Option<MessageId> {
         let mut sprites: Vec<_> = self.sprites.iter().filter(|sprite| !sprite.is_lost).collect();
         let order = |sprite: &Sprite| (!sprite.is_strong, sprite.message);
-        sprites.sort_by_key(order);
+        sprites.sort_by_key(|it| order(it));
         let before = sprites.iter().position(|sprite| Some(sprite.message) == message);
         let next = before.map_or(0, |before| (before + 1) % sprites.len());
         sprites.get(next).map(|sprite| sprite.message)

@@ -15,7 +15,7 @@ use crate::ui::views::Views;
 use crate::ui::widgets::hooks::{use_flag, use_window_event};
 use crate::ui::widgets::popovers;
 use ringscope_page::address::Destination;
-use ringscope_page::lessons::{CHALLENGES, LESSONS};
+use ringscope_page::learn::{CHALLENGES, LESSONS};
 use ringscope_page::session::Action;
 use ringscope_page::{data, text};
 

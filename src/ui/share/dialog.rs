@@ -11,9 +11,10 @@ use crate::ui::platform::{self, page_address};
 use crate::ui::ring::picture;
 use crate::ui::widgets::fields::{chosen_value, edit, list};
 use crate::ui::widgets::{PanelProps, manual};
+use ringscope_course::lessons::Origin;
 use ringscope_page::address::{Destination, Panel, encoded};
 use ringscope_page::data::table::current_table;
-use ringscope_page::lessons::{CHALLENGES, LESSONS, Origin};
+use ringscope_page::learn::{CHALLENGES, LESSONS};
 use ringscope_page::session::cursor;
 use ringscope_page::share::{
     Look, Wishes, element, frame, is_local, link, link_text, own_text, script, task_element,

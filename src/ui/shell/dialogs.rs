@@ -14,8 +14,8 @@ use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::fields::edit;
 use crate::ui::widgets::terms::glossary;
 use crate::ui::{platform, widgets};
+use ringscope_course::lessons::glossary::Term;
 use ringscope_page::address::Panel;
-use ringscope_page::lessons::glossary::Term;
 use ringscope_page::text;
 
 pub fn overlay(page: &Page) -> Html {

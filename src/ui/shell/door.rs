@@ -161,7 +161,7 @@ pub fn DoorScreen(playground: &Handle) -> Html {
 const ICONS: [&str; 5] = [
     "M10 6Q7 3.5 3 4.5v10q4-1 7 1.5q3-2.5 7-1.5v-10Q13 3.5 10 6v10",
     "M10 2.5l2.2 4.8 5.3.6-4 3.6 1.1 5.2L10 14l-4.6 2.7 1.1-5.2-4-3.6 5.3-.6z",
-    ringscope_page::lessons::PLACE.icon,
+    ringscope_page::learn::PLACE.icon,
     "M6.5 6l-4 4 4 4M13.5 6l4 4-4 4M11.5 4l-3 12",
     "M2 10a8 8 0 1 0 16 0a8 8 0 1 0-16 0M13 7l-1.5 4.5L7 13l1.5-4.5z",
 ];

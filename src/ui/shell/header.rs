@@ -15,7 +15,7 @@ use crate::ui::widgets::links::logo;
 use crate::ui::{cluster, history, saving, widgets};
 use ringscope_page::address::{Destination, Panel, Tab};
 use ringscope_page::cluster::network_name;
-use ringscope_page::lessons::{LESSONS, PRACTICE};
+use ringscope_page::learn::{LESSONS, PRACTICE};
 use ringscope_page::session::{Action, Live};
 use ringscope_page::{data, text};
 

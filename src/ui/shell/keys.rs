@@ -16,7 +16,7 @@ use crate::ui::platform;
 use crate::ui::ring::suggestions::Suggestions;
 use crate::ui::widgets::fields::checkbox;
 use ringscope_page::later;
-use ringscope_page::lessons::BUILD;
+use ringscope_page::learn::BUILD;
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::ring::suggestions::actions;
 use ringscope_page::session::{Action, Cue, PageSession, cursor, is_game, lines};

@@ -18,12 +18,13 @@ use crate::ui::{challenges, homework, platform};
 use ringscope_page::address::{
     Address, Destination, Panel, Place, Tab, chapter_of_query, explores, with_tab,
 };
+use ringscope_page::learn;
 use ringscope_page::load::traffic::is_flowing;
 use ringscope_page::session::PageSession;
 use ringscope_page::shell::places::{PLACES, opens_of_fragment, place_of};
 use ringscope_page::shell::view::View;
 use ringscope_page::views::Kind;
-use ringscope_page::{data, lessons, load};
+use ringscope_page::{data, load};
 
 /// A dialog over the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,16 +102,14 @@ impl Layout {
         let place = if places.contains(&self.open.0) { self.open.0 } else { *places.first()? };
         match self.tab_of(place)? {
             // A lesson covers the course, and leads back to it.
-            lessons::COURSE if self.driver.open_in(lessons::LESSONS).is_some() => {
-                Some(lessons::LESSONS)
-            }
+            learn::COURSE if self.driver.open_in(learn::LESSONS).is_some() => Some(learn::LESSONS),
             tab if self.driver.open_in(tab).is_some() => Some(tab),
             load::WORKLOAD if self.driver.ask(|it: &PageSession| is_flowing(it.world())) => {
                 Some(load::WORKLOAD)
             }
             _ if *self.presents => None,
             // The other tabs of Learn lead to solutions.
-            _ if place == lessons::PLACE && homework::is_under_way() => Some(lessons::HOMEWORK),
+            _ if place == learn::PLACE && homework::is_under_way() => Some(learn::HOMEWORK),
             tab => Some(tab),
         }
     }
@@ -122,31 +121,31 @@ impl Layout {
 
     /// Whether a challenge, or their map, has the page to itself.
     pub fn is_game(&self) -> bool {
-        self.tab() == Some(lessons::CHALLENGES)
+        self.tab() == Some(learn::CHALLENGES)
             && !challenges::PANEL.has_failed()
             && self.open_feature().is_none_or(|it| it.has_own_screen())
     }
 
     /// Whether Build or Practice has the page to itself. They draw their own cards, and no ring.
     pub fn has_own_cards(&self) -> bool {
-        let tab = self.tab().filter(|it| [lessons::BUILD, lessons::PRACTICE].contains(it));
+        let tab = self.tab().filter(|it| [learn::BUILD, learn::PRACTICE].contains(it));
         tab.and_then(activities::of_tab).is_some_and(|it| !it.panel.has_failed())
     }
 
     /// Whether a lesson has the page to itself.
     pub fn is_lesson(&self) -> bool {
-        self.tab() == Some(lessons::LESSONS)
+        self.tab() == Some(learn::LESSONS)
             && self.open_feature().is_some_and(|it| it.has_own_screen())
     }
 
     /// Whether the map of the course has the page to itself.
     pub fn is_course(&self) -> bool {
-        self.tab() == Some(lessons::COURSE)
+        self.tab() == Some(learn::COURSE)
     }
 
     /// Whether a student's list of tasks has the page to itself, or the lecturer's form for it.
     pub fn is_homework(&self) -> bool {
-        self.tab().is_some_and(|it| [lessons::HOMEWORK, lessons::ASSIGN].contains(&it))
+        self.tab().is_some_and(|it| [learn::HOMEWORK, learn::ASSIGN].contains(&it))
     }
 
     /// Whether the page is the screen of the course, homework, a lesson, a game, Build or Practice, and not the playground.
@@ -191,7 +190,7 @@ impl Layout {
                 WantedAnomaly::of(&self.driver).set(anomaly);
                 self.open_tab(load::FIND);
             }
-            Destination::Door if platform::parent().is_some() => self.open_tab(lessons::COURSE),
+            Destination::Door if platform::parent().is_some() => self.open_tab(learn::COURSE),
             Destination::Door => super::door::show(),
             Destination::ChallengeOfCourse => challenges::open_for_course(&self.driver),
             Destination::LessonEditor => self.overlay.set(Some(Overlay::Lesson)),
@@ -283,10 +282,10 @@ fn first_tab(
         Some(Ok(Destination::Tab(tab))) => *tab,
         Some(Ok(Destination::Find(_))) => load::FIND,
         _ if let Some(frame) = activities::named() => frame.tab,
-        _ if chapter_of_query(&platform::query()).is_some() => lessons::COURSE,
-        _ if homework::is_awaited() => lessons::HOMEWORK,
+        _ if chapter_of_query(&platform::query()).is_some() => learn::COURSE,
+        _ if homework::is_awaited() => learn::HOMEWORK,
         _ if address.embed || is_serving || explores(&platform::fragment()) => data::ITEM,
-        _ => lessons::LESSONS,
+        _ => learn::LESSONS,
     }
 }
 
@@ -297,7 +296,7 @@ pub fn use_layout(driver: &Handle, messages: &[String]) -> Layout {
     let open = use_state(|| {
         let first = PLACES.map(|place| place.tabs[0]);
         opened(
-            (lessons::PLACE, first),
+            (learn::PLACE, first),
             first_tab(&address, destination.as_ref().as_ref(), &driver.view()),
         )
     });

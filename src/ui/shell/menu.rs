@@ -16,7 +16,7 @@ use crate::ui::widgets::manual;
 use crate::ui::widgets::popovers;
 use ringscope_page::address::{Panel, explores};
 use ringscope_page::help;
-use ringscope_page::lessons::LESSONS;
+use ringscope_page::learn::LESSONS;
 use ringscope_page::session::Action;
 use ringscope_page::text;
 

@@ -15,7 +15,7 @@ use crate::ui::{
     practice, ring, saving, share, why,
 };
 use ringscope_page::address::Tab;
-use ringscope_page::lessons::{
+use ringscope_page::learn::{
     ASSIGN, BUILD, CHALLENGES, COURSE, GRADE, HOMEWORK, LESSONS, PRACTICE,
 };
 use ringscope_page::session::on_demand::Code;

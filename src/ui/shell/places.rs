@@ -15,7 +15,7 @@ use crate::ui::widgets::hooks::reveal_opened;
 use crate::ui::widgets::result_strip::{command_status, strip};
 use crate::ui::{data, platform, widgets};
 use ringscope_page::address::{Place, Tab};
-use ringscope_page::lessons::CHALLENGES;
+use ringscope_page::learn::CHALLENGES;
 use ringscope_page::session::Action;
 use ringscope_page::shell::places::{PLACES, place_of, tabs as all_tabs};
 use ringscope_page::text;

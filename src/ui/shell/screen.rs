@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::layout::Layout;
 use crate::ui::platform;
-use ringscope_page::lessons::{LESSONS, PLACE};
+use ringscope_page::learn::{LESSONS, PLACE};
 use ringscope_page::text;
 
 /// Keeps the title of the document up to date. The door has that of the site.

@@ -10,8 +10,8 @@ use crate::base::Result;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::platform::parts::{Later, Part};
+use ringscope_course::lessons::origin;
 use ringscope_page::address::{Activity, Tab};
-use ringscope_page::lessons::origin;
 use ringscope_page::text;
 
 /// Opens what the address names.

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use ringscope_page::challenges::Record;
+use ringscope_course::challenges::Record;
 use ringscope_page::text;
 
 pub fn stars(record: Record) -> Html {

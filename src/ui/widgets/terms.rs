@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
-use ringscope_page::lessons::glossary::{Glossary, Term};
+use ringscope_course::lessons::glossary::{Glossary, Term};
 use ringscope_page::text;
 
 part!(

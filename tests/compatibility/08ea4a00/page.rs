@@ -1,7 +1,7 @@
 //! Links, snapshots, stars and homework that the page of commit 08ea4a00 wrote. Its drafts, the work of
 //! a tab and the other links need the page: `tests/e2e/compatibility.test.mjs`.
 
-use ringscope_page::lessons::StoredProgress;
+use ringscope_course::lessons::StoredProgress;
 
 use super::page_77c48607::{assert_browser_keeps_work, assert_homework_stays, assert_links_run};
 use super::storage::Browser;

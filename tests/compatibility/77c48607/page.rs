@@ -7,9 +7,9 @@ use std::process::Command;
 
 use ringscope::scenario::command_line;
 use ringscope::sim::World;
-use ringscope_page::challenges::Record;
+use ringscope_course::challenges::Record;
+use ringscope_course::homework::Assignment;
 use ringscope_page::history::snapshots::{SnapshotStore, TextStore};
-use ringscope_page::homework::Assignment;
 use serde_json::{Value, json};
 
 use super::cluster::Cluster;

@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 
 use ringscope::lab::challenge::File;
 use ringscope::sim::World;
+use ringscope_course::challenges::Playing;
+use ringscope_course::homework::{Assignment, Point, Submission};
 use ringscope_page::address::{Activity, moves_of_query};
-use ringscope_page::challenges::Playing;
 use ringscope_page::history::snapshots::{SnapshotStore, TextStore};
-use ringscope_page::homework::{Assignment, Point, Submission};
 use serde_json::{Value, json};
 
 use super::files_08ea4a00::expected;

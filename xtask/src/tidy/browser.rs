@@ -1,14 +1,16 @@
 //! Keeps the browser out of the code that must run without one.
 //!
 //! The native build depends on no browser crate: the engine also runs natively, for tests,
-//! benchmarks and the command line, and must do exactly the same there. `crates/page` depends on
-//! none for any target, and has no code for one target only, so native tests cover all of it.
+//! benchmarks and the command line, and must do exactly the same there. `crates/page` and
+//! `crates/course` depend on none for any target, and have no code for one target only, so native tests
+//! cover all of them.
 
 use super::source::{File, visit};
 use crate::project::{Project, WASM_TARGET, output};
 
 const NATIVE_TARGET: &str = "x86_64-unknown-linux-gnu";
-const PAGE: &str = "crates/page";
+/// The logic of the page.
+const LOGIC: [&str; 2] = ["crates/page", "crates/course"];
 /// Crates that need a browser. Each name also stands for a family: `gloo` covers `gloo-utils`.
 const BROWSER: [&str; 5] = ["yew", "gloo", "web-sys", "js-sys", "wasm-bindgen"];
 
@@ -16,7 +18,9 @@ pub fn check(project: &Project, files: &[File]) -> Vec<String> {
     let native = "make it a dependency of `cfg(target_arch = \"wasm32\")` only";
     let page = "move the code that needs it to src/ui";
     let mut complaints = check_tree(project, ".", &[NATIVE_TARGET], native);
-    complaints.extend(check_tree(project, PAGE, &[NATIVE_TARGET, WASM_TARGET], page));
+    for folder in LOGIC {
+        complaints.extend(check_tree(project, folder, &[NATIVE_TARGET, WASM_TARGET], page));
+    }
     complaints.extend(check_conditions(files));
     complaints
 }
@@ -42,11 +46,13 @@ fn check_tree(project: &Project, folder: &str, targets: &[&str], advice: &str) -
 
 fn check_conditions(files: &[File]) -> Vec<String> {
     let mut complaints = Vec::new();
-    for file in files.iter().filter(|file| file.path.starts_with(&format!("{PAGE}/src/"))) {
+    let is_logic =
+        |file: &&File| LOGIC.iter().any(|it| file.path.starts_with(&format!("{it}/src/")));
+    for file in files.iter().filter(is_logic) {
         visit(&file.tokens, &mut |rest| {
             if rest[0].text == "target_arch" {
                 complaints.push(format!(
-                    "{}:{}: `target_arch` in {PAGE}: move the code for browsers to src/ui",
+                    "{}:{}: `target_arch`: move the code for browsers to src/ui",
                     file.path, rest[0].line
                 ));
             }

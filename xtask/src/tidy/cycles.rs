@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_and_the_command_line_are_checked_inside() {
+    fn the_page_is_checked_inside() {
         for (folder, number) in [("ui", 1), ("other", 0)] {
             let file = |name| format!("src/{folder}/{name}.rs");
             let found = complaints(&[

@@ -2,7 +2,7 @@
 //!
 //! - [`cycles`]: no import cycles between modules.
 //! - [`imports`]: the layers of the engine; a module imports only from its left.
-//! - [`browser`]: no browser crate in the native dependency tree, or in that of `crates/page`.
+//! - [`browser`]: no browser crate in the native dependency tree, or in those of the page's logic.
 //! - [`features`]: the tests enable no further feature of a dependency, so they share its build.
 //! - [`lengths`]: long files and functions. These are reported, not refused.
 //! - [`scale`]: font sizes and spaces in the style sheets are steps of one scale.

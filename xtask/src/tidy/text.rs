@@ -1,5 +1,5 @@
 //! Checks the translations of the page: each catalogue in `www/text` has a translation of every
-//! `text!("…")` and `later!("…")` in `crates/page` and `src/ui`, and of every `phrase!("…")` of an
+//! `text!("…")` and `later!("…")` in `crates/page`, `crates/course` and `src/ui`, and of every `phrase!("…")` of an
 //! explanation, with the same placeholders, and no other entries.
 //!
 //! The English text is the key, as with gettext, so a changed text needs a new translation.
@@ -16,7 +16,8 @@ use std::path::{Path, PathBuf};
 const FOLDER: &str = "www/text";
 const WRITE: &str = "cargo xtask text";
 /// The two halves of the page, and the explanations that it shows.
-const PAGE: [&str; 3] = ["crates/page/src/", "src/ui/", "crates/scenario/src/why/"];
+const PAGE: [&str; 4] =
+    ["crates/page/src/", "crates/course/src/", "src/ui/", "crates/scenario/src/why/"];
 /// Lists the languages a second time, for the texts that are shown before the page has loaded.
 const SCRIPT: &str = "www/language.js";
 

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use crate::output::printable;
+use ringscope_course::build::{cause::cause, story, words};
 use ringscope_judge::program::Line;
 use ringscope_judge::{Level, LevelFile, Verdict};
-use ringscope_page::build::{cause::cause, story, words};
 
 /// Of a longer story, the terminal shows this many turns at each end.
 const TURNS: usize = 40;

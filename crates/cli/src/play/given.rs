@@ -9,12 +9,12 @@ use percent_encoding::percent_decode_str;
 
 use super::site::typed;
 use crate::reading::{MAX_BYTES, advice, read_text};
+use ringscope_course::homework::{Task, image_type};
 use ringscope_engine::base::{Error, Result};
 use ringscope_files::{Content, HEAD};
 use ringscope_judge::LevelFile;
 use ringscope_lab::challenge;
 use ringscope_page::address::{SERVED, encoded};
-use ringscope_page::homework::{Task, image_type};
 
 pub struct Given {
     path: PathBuf,

@@ -9,8 +9,8 @@ use std::sync::OnceLock;
 
 use super::clusters::Scope;
 use crate::output::cannot;
+use ringscope_course::homework::package::FOLLOWS;
 use ringscope_engine::base::{Error, Result};
-use ringscope_page::homework::package::FOLLOWS;
 
 /// Name of the page's file beside the program.
 pub const NAME: &str = "ringscope.html";

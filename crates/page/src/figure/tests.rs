@@ -5,12 +5,12 @@ use super::*;
 use crate::address::encoded;
 use crate::drawing::picture::Shape;
 use crate::load::traffic::controls::Slider;
+use crate::ring::flaws::{labels, misdrawn};
 use crate::ring::headline::Headline;
 use crate::ring::scene::Scene;
-use crate::ring::tests::geometry::{labels, misdrawn};
 use crate::session::{PageSession, opening};
-use crate::views::picture_of;
-use crate::views::tests::misdrawn_views;
+use crate::views::flaws::misdrawn_views;
+use crate::views::flaws::picture_of;
 use ringscope_engine::base::NodeId;
 use std::collections::BTreeSet;
 

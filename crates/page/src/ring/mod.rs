@@ -19,6 +19,7 @@ pub mod cargo;
 pub(crate) mod commanded;
 pub mod counts;
 pub mod draw;
+pub mod flaws;
 pub mod flow;
 pub mod headline;
 pub mod items;

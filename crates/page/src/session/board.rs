@@ -174,7 +174,7 @@ impl PageSession {
 
     /// Plays the end of the board's run, and shows another board meanwhile. `beats` are the times that
     /// the cursor passes at equal intervals of real time.
-    pub(crate) fn replay_on_board(&mut self, beats: Vec<VirtualTime>, board: Board) {
+    pub fn replay_on_board(&mut self, beats: Vec<VirtualTime>, board: Board) {
         let Some(first) = beats.first() else { return };
         self.scrub(*first);
         self.set_playing(true);
@@ -183,12 +183,12 @@ impl PageSession {
     }
 
     /// Whether the consequence of a puzzle's move is being played.
-    pub(crate) fn is_replaying_move(&self) -> bool {
+    pub fn is_replaying_move(&self) -> bool {
         self.table.replay.is_some() && self.board().is_some()
     }
 
     /// Puts the item of a puzzle into focus, or none. A request that has failed says more than one that has not.
-    pub(crate) fn focus_on_board(&mut self, key: Option<ItemKey>) {
+    pub fn focus_on_board(&mut self, key: Option<ItemKey>) {
         (self.requests.key, self.requests.is_key_chosen) = (key, true);
         self.requests.focus_anew();
         self.requests.focus_failed();

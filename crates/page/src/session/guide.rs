@@ -95,7 +95,7 @@ impl PageSession {
     }
 
     /// Returns from such a look, because a command in the past would leave the lesson's run.
-    pub(crate) fn end_looking_back(&mut self) {
+    pub fn end_looking_back(&mut self) {
         if self.is_looking_back() {
             self.go_to_end(self.history.branch().id);
         }

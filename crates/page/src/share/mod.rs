@@ -41,10 +41,9 @@ mod results;
 pub use copies::{
     Look, Wishes, element, frame, is_local, link, task_element, task_frame, task_link,
 };
-pub(crate) use record::{line, record_since, record_start};
-pub use record::{record, record_exactly};
-pub(crate) use replay::continue_on;
-pub use replay::{Replay, Shown, replay_on};
+pub(crate) use record::{line, record_start};
+pub use record::{record, record_exactly, record_since};
+pub use replay::{Replay, Shown, continue_on, replay_on};
 
 use crate::given_ring::RingNames;
 use crate::session::PageSession;
@@ -69,7 +68,7 @@ pub struct Run {
 
 impl Run {
     /// Returns its lines of the scenario language.
-    pub(crate) fn lines(&self) -> impl Iterator<Item = &str> {
+    pub fn lines(&self) -> impl Iterator<Item = &str> {
         self.steps.iter().filter_map(|step| match &step.action {
             Action::Line(line) => Some(line.as_str()),
             _ => None,

@@ -44,7 +44,7 @@ pub(crate) fn record_start(history: &History) -> Option<Run> {
 }
 
 /// Records the run after a position only, for [`super::continue_on`]. It has no origin of its own.
-pub(crate) fn record_since(session: &PageSession, start: Moment) -> Result<Run> {
+pub fn record_since(session: &PageSession, start: Moment) -> Result<Run> {
     let (cursor, run) = (Moment::of(session.world()), session.history().branch().run());
     let (at, happenings) =
         run.get(start.commands).map_or((cursor.at, cursor.happenings), |it| (it.at, it.happenings));

@@ -109,7 +109,7 @@ pub fn replay_on(session: &mut PageSession, run: Run, sample: Option<String>) ->
 
 /// Replays the steps of a run in the cluster that is in the session. `look` is called at the end, and often enough
 /// before that to see each event.
-pub(crate) fn continue_on(
+pub fn continue_on(
     session: &mut PageSession,
     run: Run,
     look: &mut dyn FnMut(&PageSession),

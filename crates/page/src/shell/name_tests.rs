@@ -1,5 +1,6 @@
 //! The reader's names for nodes: in all texts of the page, over time, and in a link.
 
+use crate::views::flaws::picture_of;
 use ringscope_engine::base::{ClientId, NodeId};
 
 use super::view::View;
@@ -12,7 +13,7 @@ use crate::ring::suggestions::{actions, steps};
 use crate::session::{Action, PageSession, opening};
 use crate::share::{Replay, Run, link_text};
 use crate::text;
-use crate::views::{Kind, picture_of};
+use crate::views::Kind;
 use crate::why::Why;
 
 fn ring(tokens: &str, zones: &str, n: &str) -> PageSession {

@@ -2,12 +2,12 @@
 
 use crate::address::encoded;
 use crate::address::{Destination, Panel, Place, Tab, choose_among, ignored, opened_name};
-use crate::{cluster, data, history, lessons, load, text};
+use crate::{cluster, data, history, learn, load, text};
 use ringscope_engine::data::TableName;
 use ringscope_lab::Anomaly;
 
 pub const PLACES: [Place; 5] =
-    [lessons::PLACE, data::PLACE, cluster::PLACE, load::PLACE, history::PLACE];
+    [learn::PLACE, data::PLACE, cluster::PLACE, load::PLACE, history::PLACE];
 
 /// Returns the tabs of all places, in their order.
 pub fn tabs() -> impl Iterator<Item = Tab> {
@@ -45,7 +45,7 @@ pub fn destination_of(panel: Panel) -> Destination {
         Panel::Charts => load::RESULTS,
         Panel::Run => history::EVENTS,
         Panel::Snapshots => history::SNAPSHOTS,
-        Panel::Lessons => lessons::LESSONS,
+        Panel::Lessons => learn::LESSONS,
     })
 }
 
@@ -89,7 +89,7 @@ pub fn opens_of_fragment(fragment: &str) -> Option<Result<Destination, String>> 
 /// has no lesson, so Data opens instead of Learn.
 pub fn end_of_link(fragment: &str, table: Option<&TableName>) -> String {
     let tab = match opens_of_fragment(fragment) {
-        Some(Ok(Destination::Tab(tab))) if !lessons::PLACE.tabs.contains(&tab) => tab,
+        Some(Ok(Destination::Tab(tab))) if !learn::PLACE.tabs.contains(&tab) => tab,
         _ => data::ITEM,
     };
     let table = table.map(|it| format!("&table={}", encoded(it.as_str())));
@@ -126,7 +126,7 @@ mod tests {
         let panels = [Panel::Faults, Panel::Console];
         assert_eq!(cluster::PLACE.tabs_among(&panels), [cluster::FAULTS]);
         assert_eq!(data::PLACE.tabs_among(&panels), [data::ITEM]);
-        assert!(lessons::PLACE.tabs_among(&panels).is_empty());
+        assert!(learn::PLACE.tabs_among(&panels).is_empty());
     }
 
     #[test]

@@ -10,7 +10,7 @@ use std::ops::{Deref, DerefMut};
 pub use ringscope_scenario::account::{
     Arrow, Fallback, Fate, QuorumState, Repair, ReplicaVote, RoundPhase,
 };
-pub(crate) use status::sentence;
+pub use status::sentence;
 pub use status::{Status, Tone, tone_class};
 pub(crate) use verdict::VerdictValues;
 

@@ -37,7 +37,7 @@ pub struct Status {
 
 impl Status {
     /// See [`text::for_pointer`].
-    pub(crate) fn for_pointer(self) -> Self {
+    pub fn for_pointer(self) -> Self {
         Self {
             title: text::for_pointer(&self.title),
             detail: text::for_pointer(&self.detail),
@@ -197,7 +197,7 @@ impl Story {
 }
 
 /// Writes a text of the engine as a sentence.
-pub(crate) fn sentence(text: &impl ToString) -> String {
+pub fn sentence(text: &impl ToString) -> String {
     let text = text.to_string();
     let mut rest = text.chars();
     let first = rest.next().map(char::to_uppercase);

@@ -12,6 +12,7 @@
 //! Must not depend on: the inside of a node.
 
 pub mod consensus;
+pub mod flaws;
 pub mod gossip;
 pub mod history;
 pub mod index;
@@ -111,7 +112,6 @@ macro_rules! kinds {
                 }
             }
 
-            #[cfg(test)]
             fn draw(self) -> Option<Draw> {
                 match self {
                     Self::Request => Some(timeline::draw),
@@ -196,14 +196,6 @@ impl Query for Filling<'_> {
         };
         has_room.then(|| at(ENLARGED)).filter(is_whole).unwrap_or(plain)
     }
-}
-
-/// Draws any view that is a list of shapes. The page loads each view by itself instead.
-#[cfg(test)]
-pub fn picture_of(kind: Kind, session: &PageSession, size: [f64; 2]) -> Option<Picture> {
-    let scene = &Scene::of(session);
-    let draw = kind.in_protocol(scene).draw()?;
-    Some(draw(session, &Frame { scene, size, instant: None }))
 }
 
 impl Kind {

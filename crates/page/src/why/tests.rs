@@ -8,7 +8,8 @@ use crate::ring::suggestions::steps;
 use crate::ring::tests::played;
 use crate::session::tests::play_out;
 use crate::shell::view::View;
-use crate::views::{Kind, picture_of};
+use crate::views::Kind;
+use crate::views::flaws::picture_of;
 
 /// Gate 14 is on B, C and D.
 const GATES: &str = r#"cluster positions=100 tokens='A:0 B:20 C:40 D:60 E:80' r=1 w=1 network=ideal

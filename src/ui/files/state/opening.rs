@@ -22,10 +22,12 @@ use crate::ui::homework::{OPEN_HOMEWORK, is_awaited, is_grading};
 use crate::ui::lessons::Lessons;
 use crate::ui::lessons::course::LOAD_PROGRESS;
 use crate::ui::platform;
+use ringscope_course::homework;
 use ringscope_page::address::Destination;
 use ringscope_page::files::preview::Preview;
 use ringscope_page::files::recording::Recording;
-use ringscope_page::{history, homework, lessons, text};
+use ringscope_page::learn;
+use ringscope_page::{history, text};
 
 /// Largest snapshot or script, in bytes. A larger file is refused before it is read.
 const LARGEST_WHOLE: u64 = 64 << 20;
@@ -93,8 +95,8 @@ impl Files {
         for given in given.into_iter().filter(|it| is_one || !is_aside(&it.path)) {
             let size = given.file.size();
             let head = bytes_of(&given.path, &given.file.slice(0, size.min(HEAD as u64))).await?;
-            if is_one && ringscope_page::course::file::is_in(&String::from_utf8_lossy(&head)) {
-                self.driver.open(Destination::Tab(lessons::COURSE));
+            if is_one && ringscope_course::chapters::file::is_in(&String::from_utf8_lossy(&head)) {
+                self.driver.open(Destination::Tab(learn::COURSE));
                 LOAD_PROGRESS.load().await?(&self.driver, given.file).await;
                 return Ok(String::new());
             }
@@ -142,7 +144,7 @@ impl Files {
                     );
                 }
                 Content::Lesson => {
-                    self.driver.open(Destination::Tab(lessons::LESSONS));
+                    self.driver.open(Destination::Tab(learn::LESSONS));
                     Lessons::of(&self.driver).open_lesson_file(&given.file).await;
                 }
                 Content::Other(why) => {

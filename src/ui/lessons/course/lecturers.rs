@@ -12,7 +12,7 @@ use crate::ui::widgets::manual;
 use crate::ui::{platform, widgets};
 use ringscope_page::address::Tab;
 use ringscope_page::help;
-use ringscope_page::lessons::{ASSIGN, GRADE, HOMEWORK};
+use ringscope_page::learn::{ASSIGN, GRADE, HOMEWORK};
 use ringscope_page::share::{Wishes, task_frame, task_link};
 use ringscope_page::text;
 

@@ -13,11 +13,12 @@ use crate::ui::lessons::list::open_tab;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::stars::stars;
 use crate::ui::{platform, practice};
+use ringscope_course::chapters::progress::{self, Progress, Standing};
+use ringscope_course::chapters::{Chapter, Course};
+use ringscope_course::lessons::Listed;
+use ringscope_course::lessons::index::Kind;
 use ringscope_page::address::chapter_of_query;
-use ringscope_page::course::progress::{self, Progress, Standing};
-use ringscope_page::course::{Chapter, Course};
-use ringscope_page::lessons::index::Kind;
-use ringscope_page::lessons::{CHALLENGES, Listed, PRACTICE};
+use ringscope_page::learn::{CHALLENGES, PRACTICE};
 use ringscope_page::{data, text};
 
 /// The map on a screen of its own.
@@ -166,7 +167,7 @@ impl Map<'_> {
     }
 
     fn exercises(&self, chapter: &Chapter) -> Html {
-        let button = |kind: ringscope_page::practice::Kind| {
+        let button = |kind: ringscope_course::practice::Kind| {
             let onclick = self.driver.on_click(move |driver| practice::open(kind.name(), driver));
             html! { <button type="button" class="link to-practice" {onclick}>{ kind.title() }</button> }
         };

@@ -19,10 +19,11 @@ use crate::ui::driver::{Access, Feature, Handle};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::widgets::Draw;
+use ringscope_course::chapters::{Course, progress};
+use ringscope_course::lessons::Listed;
+use ringscope_course::lessons::index::Kind;
 use ringscope_page::address::Destination;
-use ringscope_page::course::{Course, progress};
-use ringscope_page::lessons::index::Kind;
-use ringscope_page::lessons::{LESSONS, Listed};
+use ringscope_page::learn::LESSONS;
 use ringscope_page::text;
 use ringscope_page::text::language;
 

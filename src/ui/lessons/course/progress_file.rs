@@ -9,7 +9,7 @@ use crate::ui::driver::{Feature, Handle};
 use crate::ui::platform;
 use crate::ui::platform::parts::{Later, part};
 use crate::ui::widgets::fields::chosen_files;
-use ringscope_page::course::file;
+use ringscope_course::chapters::file;
 use ringscope_page::text;
 
 part!(SAVE_PROGRESS: fn() -> Result<String> = save, in files);

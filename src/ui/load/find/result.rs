@@ -7,7 +7,7 @@ use super::{Finder, Progress, back, words};
 use crate::lab::{
     Alternative, CLIENTS, FAULTS, Finding, REQUESTS, RequestInIncident, Rules, Search,
 };
-use ringscope_page::challenges::words::fault;
+use ringscope_course::challenges::words::fault;
 use ringscope_page::load::find::Report;
 use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;

@@ -54,7 +54,7 @@ pub fn texts(scene: &Scene, layout: &Layout) -> Element {
 }
 
 /// All layers, for a picture that cannot be touched.
-pub(crate) fn whole(
+pub fn whole(
     session: &PageSession,
     scene: &Scene,
     layout: &Layout,

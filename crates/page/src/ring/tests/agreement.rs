@@ -1,12 +1,13 @@
 //! Ring, status and views state the same facts, after each command of each golden scenario.
 
+use crate::views::flaws::picture_of;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::geometry::LAPTOP;
 use crate::drawing::picture::{Ink, Picture, Shape};
 use crate::ring::boxes::NodeBox;
+use crate::ring::flaws::LAPTOP;
 use crate::ring::headline::Headline;
 use crate::ring::layout::Layout;
 use crate::ring::marks::Mark;
@@ -14,7 +15,7 @@ use crate::ring::rows::{self, Row};
 use crate::ring::scene::Scene;
 use crate::session::{PageSession, opening, script};
 use crate::sweep::Sweep;
-use crate::views::{Kind, picture_of};
+use crate::views::Kind;
 
 /// The name of a fact, what the ring says, and what the status or a view says.
 type Comparison = (&'static str, String, String);

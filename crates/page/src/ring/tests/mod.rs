@@ -1,7 +1,7 @@
 //! The ring of whole runs.
 
 mod agreement;
-pub mod geometry;
+mod geometry;
 
 use super::boxes::{self, Form};
 use super::cargo::{Cargo, cargo};

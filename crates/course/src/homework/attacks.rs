@@ -1,0 +1,69 @@
+//! The judge's verdicts on the code of submissions. The judge runs in a worker or in Node, so the caller
+//! fetches the verdicts that a submission needs, and then lets the gradebook add it.
+
+use std::collections::BTreeMap;
+
+use super::{Assignment, Mark, Point, Submission, Task, code_in, damaged};
+use crate::build::words;
+use ringscope_engine::base::{Digest, Result};
+use ringscope_judge::{self as judge, Job, LevelFile, Verdict};
+use ringscope_page::text;
+
+/// Why each program has not passed. Many students hand in the same one.
+#[derive(Default)]
+pub struct Attacks(BTreeMap<[u8; 16], Option<String>>);
+
+fn key(job: &Job) -> [u8; 16] {
+    Digest::of_parts(&[&Digest::of(job.level.as_bytes()).0, job.code.as_bytes()]).0
+}
+
+/// Returns the version in which the code for a level has passed, and the job that attacks it again.
+fn job<'a>(task: &Task, submission: &'a Submission) -> Result<(&'a str, Job)> {
+    let proof = submission.given(&task.name, Point::Proof(0));
+    let (version, code) = proof.and_then(code_in).ok_or_else(damaged)?;
+    Ok((version, Job::new(&task.text_for(&submission.student)?, code, judge::Task::FULL)?))
+}
+
+impl Task {
+    pub fn is_level(&self) -> bool {
+        LevelFile::is_in(&self.text)
+    }
+}
+
+impl Attacks {
+    /// Returns a job whose verdict the submission still needs, with the name of its task.
+    pub fn due(&self, assignment: &Assignment, submission: &Submission) -> Option<(String, Job)> {
+        let levels = assignment
+            .tasks
+            .iter()
+            .filter(|it| it.is_level() && submission.assignment == assignment.title);
+        let mut jobs =
+            levels.filter_map(|task| Some((task.name.clone(), job(task, submission).ok()?.1)));
+        jobs.find(|(_, job)| !self.0.contains_key(&key(job)))
+    }
+
+    pub fn record(&mut self, job: &Job, verdict: &Verdict) {
+        let level = LevelFile::parse(&job.level).unwrap_or_default().level;
+        let failure = (!matches!(verdict, Verdict::Passed { .. }))
+            .then(|| words::verdict(verdict, &level, &job.code).join(". "));
+        self.0.insert(key(job), failure);
+    }
+
+    /// Returns the mark for the code of a level, or `None` if its verdict is still due.
+    pub(super) fn mark(&self, task: &Task, submission: &Submission) -> Option<Mark> {
+        let (version, job) = match job(task, submission) {
+            Ok(found) => found,
+            Err(error) => return Some(Mark::Invalid(error.message)),
+        };
+        let Some(why) = self.0.get(&key(&job))? else { return Some(Mark::Earned) };
+        let why = why.trim_end_matches('.');
+        Some(Mark::Invalid(match version {
+            env!("CARGO_PKG_VERSION") => why.to_owned(),
+            _ => text!(
+                "{why}. The student used version {version}",
+                why,
+                version = ringscope_page::drawing::labels::shortened(version, 20)
+            ),
+        }))
+    }
+}
