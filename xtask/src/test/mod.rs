@@ -5,7 +5,7 @@
 //! |---|---|---|
 //! | `--quick` | formatting, lints, unit and golden tests, a first visit of the page | each edit |
 //! | without an option | `cargo test`, lints, SDKs, wasm32, and each feature's main way on the page of `play` | each commit |
-//! | `--ci` | lints, SDKs, wasm32, a first visit of that page, and the published page in three browsers, without its slow tests | `.ci/run`, after `cargo test` |
+//! | `--ci` | lints, SDKs, wasm32, a first visit of that page, and the published page in three browsers, without its slow tests | `.ci/run`, beside `cargo test` |
 //! | `--published` | the builds that are published: the page, the JavaScript API, the program, the documentation; all cases of the sweeps | each pull request |
 //! | `--long` | these without the page, the slowest tests, soaks, campaigns over many seeds | each release |
 //! | `--packages` | each package, built and installed outside the checkout | each release |
@@ -155,7 +155,7 @@ mod tests {
         let is_run = |name: &&str| ci.contains(name) || named.contains(name);
         let all = [names("").unwrap(), names("--published").unwrap()].concat();
         let others: Vec<_> = all.into_iter().filter(|name| !is_run(name)).collect();
-        // `.ci/run` begins with `cargo test`, and `e2e-all` has the tests of `e2e`.
+        // `.ci/run` also runs `cargo test`, and `e2e-all` has the tests of `e2e`.
         assert_eq!(others, ["native", "e2e"]);
     }
 
