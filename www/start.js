@@ -3,6 +3,7 @@
 
 import { fetchMainFile } from "./engine-file.js";
 import start, * as bindings from "./engine.js";
+import { surviveTranslation } from "./translated.js";
 
 // For the browser's console and for benchmarks.
 window.wasmBindings = bindings;
@@ -12,6 +13,8 @@ function showProgress(bytes) {
   const bar = document.getElementById("loading-bar");
   if (bar) bar.value = Math.min(1, bytes / ENGINE_BYTES);
 }
+
+surviveTranslation(document.body);
 
 try {
   const wasm = await start({ module_or_path: fetchMainFile(bindings, import.meta.url, showProgress) });

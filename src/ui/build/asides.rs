@@ -75,12 +75,12 @@ pub fn aside(aside: Aside, open: &Open, driver: &Handle) -> Html {
             <>
                 <p>{ text!("Each node runs your whole program, with its own variables. Messages and disks copy values as JSON.") }</p>
                 <dl class="build-api">
-                    { for API.map(|(code, words)| html! { <div><dt><code>{ code }</code></dt><dd>{ text::of(words) }</dd></div> }) }
+                    { for API.map(|(code, words)| html! { <div><dt><code translate="no">{ code }</code></dt><dd>{ text::of(words) }</dd></div> }) }
                 </dl>
             </>
         },
         Aside::Solution => {
-            html! { <pre class="listing" id="build-solution">{ open.file.solution.clone() }</pre> }
+            html! { <pre translate="no" class="listing" id="build-solution">{ open.file.solution.clone() }</pre> }
         }
         Aside::Share => html! {
             <>

@@ -34,7 +34,7 @@ pub fn IndexesPanel(props: &PanelProps) -> Html {
         <section id="indexes">
             <ul class="plain table-indexes">
                 <li>
-                    <b lang="">{ schema.name.as_str() }</b>
+                    <b lang="" translate="no">{ schema.name.as_str() }</b>
                     { key_words(std::slice::from_ref(&schema.partition_key), schema.sort_key.as_slice()) }
                     if let Some(expiry) = &schema.expiry {
                         <p>{ text!("TTL attribute: {attribute}", attribute = expiry.attribute) }</p>
@@ -78,7 +78,7 @@ fn index(schema: &TableSchema, index: &IndexSchema, driver: &Handle) -> Html {
     let find = driver.on_click(move |driver| Start::of_index(&keys.0, &keys.1).open(driver));
     html! {
         <li>
-            <b lang="">{ name }</b>
+            <b lang="" translate="no">{ name }</b>
             <button type="button" class="small find-by" aria-label={text!("Find items by {name}", name)} onclick={find}>{ text!("Find items") }</button>
             if index.is_global() {
                 <span class="lag">{ driver.ask(IndexLag(&TableName::of_index(&schema.name, &index.name))) }</span>

@@ -89,6 +89,8 @@ async fn mount(root: Element, query: String) -> Result<MountedFigure> {
     let playback = Playback::of(&driver);
     playback.begin(player);
     views::Views::of(&driver).choose(kind);
+    // `www/translated.js` changes prototypes, which is no guest's business in another page.
+    let _ = root.set_attribute("translate", "no");
     let app =
         yew::Renderer::<Frame>::with_root_and_props(root, FrameProps { driver: driver.clone() })
             .render();

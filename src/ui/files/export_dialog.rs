@@ -111,7 +111,7 @@ fn lost(
 fn loss(loss: &Loss) -> Html {
     let types = loss.types.join(", ");
     html! { <li>{ with_nodes(text!("{attribute}: {types} (items: {items})"), &[
-        ("attribute", html! { <code>{ loss.attribute.to_string() }</code> }),
+        ("attribute", html! { <code translate="no">{ loss.attribute.to_string() }</code> }),
         ("types", html! { types }),
         ("items", html! { number(grouped(loss.items)) }),
     ]) }</li> }

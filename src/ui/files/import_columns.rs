@@ -28,7 +28,7 @@ pub fn ImportColumns(Props { columns, numbers }: &Props) -> Html {
     let Some(first) = columns.first() else { return Html::default() };
     html! {
         <div class="sideways import-cells" role="group" tabindex="0" aria-label={text!("First items")}>
-            <table id="import-cells">
+            <table id="import-cells" translate="no">
                 <thead>
                     <tr>{ for columns.iter().map(|it| html! { <th scope="col">{ &*it.name }</th> }) }</tr>
                     if columns.iter().any(|it| it.kind != ColumnType::OfValues) {

@@ -59,7 +59,7 @@ fn row(branch: &BranchLine, present: &str, driver: &Handle) -> Html {
     let title = driver.ask(|session: &PageSession| session.title_of(branch.id)).unwrap_or_default();
     html! {
         <div class={classes!("branch", branch.is_present.then_some("is-present"))} key={branch.id.0}>
-            <span><b>{ &title }</b>if title != branch.name { { " " }<code>{ &branch.name }</code> }</span>
+            <span><b>{ &title }</b>if title != branch.name { { " " }<code translate="no">{ &branch.name }</code> }</span>
             <span class="hint">
                 { text!("{beginning}; commands: {lines}, events: {events}, end: {ends}", beginning = branch.beginning, lines = branch.lines, events = grouped(branch.events as usize), ends = branch.ends) }
             </span>
@@ -91,7 +91,8 @@ fn compared(comparison: &Comparison) -> Html {
     };
     let only = |side: &Side| {
         let shown = side.commands.iter().take(MAX_LISTED);
-        let lines = shown.map(|command| html! { <li><code>{ readable(command) }</code></li> });
+        let lines = shown
+            .map(|command| html! { <li><code translate="no">{ readable(command) }</code></li> });
         let more = side.commands.len().saturating_sub(MAX_LISTED);
         html! {
             <td><ul class="plain">{ for lines }
@@ -130,12 +131,13 @@ fn compared(comparison: &Comparison) -> Html {
 fn differing(difference: &Difference) -> Html {
     let content = |at: usize| match &difference.contents[at][..] {
         [] => html! { text!("not stored") },
-        items => {
-            items.iter().map(|it| html! { <code class="json">{ it.to_json() }</code> }).collect()
-        }
+        items => items
+            .iter()
+            .map(|it| html! { <code translate="no" class="json">{ it.to_json() }</code> })
+            .collect(),
     };
     html! {
-        <tr><th scope="row"><code>{ difference.key.to_string() }</code></th>
+        <tr><th scope="row"><code translate="no">{ difference.key.to_string() }</code></th>
             <td>{ content(0) }</td><td>{ content(1) }</td></tr>
     }
 }

@@ -99,7 +99,7 @@ fn entry_html(entry: &Entry, view: &View, driver: &Handle) -> Html {
     };
     let line = match &entry.outcome {
         Outcome::Happened(..) => html! { <b>{ text!("Cluster events") }</b> },
-        _ => html! { <code>{ readable_line(&entry.line) }</code> },
+        _ => html! { <code translate="no">{ readable_line(&entry.line) }</code> },
     };
     let is_listed =
         |request: &RequestId| view.stories.iter().any(|story| story.request == *request);
@@ -113,7 +113,7 @@ fn entry_html(entry: &Entry, view: &View, driver: &Handle) -> Html {
     html! {
         <li key={entry.number} class={class}>
             { line }
-            if !text.is_empty() { <pre>{ text }</pre> }
+            if !text.is_empty() { <pre translate="no">{ text }</pre> }
         </li>
     }
 }

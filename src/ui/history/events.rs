@@ -100,7 +100,7 @@ fn ticks(ticks: &[Tick], driver: &Handle) -> Html {
                 <button type="button" class={classes!("quiet", (!tick.is_past).then_some("is-ahead"))} {title} {onclick}>
                     <span class="mark">{ mark }</span>
                     <span class="when">{ span(Duration(tick.at.0)) }</span>
-                    <code title={tick.words.clone()}>{ tick.words.clone() }</code>
+                    <code translate="no" title={tick.words.clone()}>{ tick.words.clone() }</code>
                 </button>
             </li>
         }

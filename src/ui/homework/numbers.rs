@@ -80,7 +80,7 @@ pub fn Numbers(at: usize, task: &Task, driver: &Handle) -> Html {
                 for &Field { name, label, .. } in line.kind.fields() {
                     <Value {name} {label} line={line.clone()} drawn={exercise.line.get(name).to_owned()} set={set_line.clone()} />
                 }
-                <p class="hint">{ text!("Line:") }{ " " }<code>{ task.text.clone() }</code></p>
+                <p class="hint">{ text!("Line:") }{ " " }<code translate="no">{ task.text.clone() }</code></p>
             </details>
             if let Some(problem) = &*problem { <p class="problem" role="alert">{ problem.clone() }</p> }
         </div>

@@ -38,7 +38,7 @@ pub(super) fn ItemDetails(props: &PanelProps) -> Html {
     html! {
         <section class="details" aria-label={text!("Item {key}", key = focus.key)}>
             <div class="row">
-                <h3>{ with_nodes(text!("Item {key}"), &[("key", html! { <code>{ focus.key.to_string() }</code> })]) }</h3>
+                <h3>{ with_nodes(text!("Item {key}"), &[("key", html! { <code translate="no">{ focus.key.to_string() }</code> })]) }</h3>
                 // Index entries are read and written through their table only.
                 if focus.key.table().as_index().is_none() {
                     { line(lines::get(&table, &key, None), text!("Get")) }
@@ -83,7 +83,7 @@ fn replica_row(replica: &Replica, driver: &Handle) -> Html {
                 { " " }<small class="replica-place">{ place }</small>
             </th>
             <td>
-                { replica.held.as_ref().map_or_else(|| html! { <code>{ text!("not stored") }</code> }, |held| held_html(held, driver)) }
+                { replica.held.as_ref().map_or_else(|| html! { <code translate="no">{ text!("not stored") }</code> }, |held| held_html(held, driver)) }
                 if replica.stale { <b class="stale-mark">{ text!("stale") }</b> }
                 { for replica.hints.iter().map(|(owner, held)| html! {
                     <div class="kept">
@@ -166,7 +166,7 @@ fn ring_position(scene: &Scene, focus: &Focus, driver: &Handle) -> Html {
     };
     let hash = html! {
         <>
-            <dl><dt>{ text!("Position") }</dt><dd><code class="whole">{ scene.lists.ring().positions().map_or(focus.key.position, |it| it.snapped(focus.key.position)).to_string() }</code></dd></dl>
+            <dl><dt>{ text!("Position") }</dt><dd><code translate="no" class="whole">{ scene.lists.ring().positions().map_or(focus.key.position, |it| it.snapped(focus.key.position)).to_string() }</code></dd></dl>
             if scene.lists.ring().positions().is_none() { { check(focus) } }
         </>
     };
@@ -196,7 +196,7 @@ fn ring_position(scene: &Scene, focus: &Focus, driver: &Handle) -> Html {
             <tr {class}>
                 <td class="number">{ at + 1 }</td>
                 <td>{ named(step.vnode.node) }</td>
-                <td><code title={token.clone()}>{ shortened(&token, 9) }</code></td>
+                <td><code translate="no" title={token.clone()}>{ shortened(&token, 9) }</code></td>
                 <td>{ words }</td>
             </tr>
         }
@@ -234,7 +234,7 @@ fn check(focus: &Focus) -> Html {
         <p class="hint">
             { with_nodes(text!("The position is the MD5 hash of the table name and key. To check \
                it, run: {command}"), &[
-                ("command", html! { <code class="whole">{ format!("printf %s '{text}' | md5sum") }</code> }),
+                ("command", html! { <code translate="no" class="whole">{ format!("printf %s '{text}' | md5sum") }</code> }),
             ]) }
         </p>
     }

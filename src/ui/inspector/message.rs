@@ -58,7 +58,7 @@ pub(super) fn details(about: &MessageFacts, offers_why: bool, driver: &Handle) -
                 <p>{ text!("This is a duplicate of message {original}.", original) }</p>
             }
             if let Some(content) = &about.carries {
-                <div><b>{ text!("Content") }</b><pre class="says">{ content.clone() }</pre></div>
+                <div><b>{ text!("Content") }</b><pre translate="no" class="says">{ content.clone() }</pre></div>
             }
             <p>{ about.fate.clone() }</p>
             if let Some(request) = about.request.filter(|it| has_ended(*it)) {

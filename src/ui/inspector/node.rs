@@ -159,8 +159,8 @@ fn ranges(scene: &Scene, node: NodeId) -> Html {
         let others = &scene.lists.of_range(at)[1..];
         html! {
             <tr>
-                <td><code title={from.to_string()}>{ short(from) }</code></td>
-                <td><code title={to.to_string()}>{ short(to) }</code></td>
+                <td><code translate="no" title={from.to_string()}>{ short(from) }</code></td>
+                <td><code translate="no" title={to.to_string()}>{ short(to) }</code></td>
                 <td class="number">{ number(format!("{}%", tenths(width))) }</td>
                 <td>{ names(others) }</td>
             </tr>

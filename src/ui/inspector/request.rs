@@ -19,7 +19,7 @@ use ringscope_page::text::number;
 
 pub(super) fn details(about: &RequestFacts, view: &View, driver: &Handle) -> Html {
     let story = &about.story;
-    let operation = html! { <code>{ story.title() }</code> };
+    let operation = html! { <code translate="no">{ story.title() }</code> };
     let node = |node: Option<NodeId>| match node {
         Some(node) => node_link(driver, node),
         None => html! { text!("not known yet") },
@@ -77,7 +77,7 @@ fn votes(story: &Story, driver: &Handle) -> Html {
             Some(Vote::Preempted) => ("✗", text!("rejected (higher ballot)")),
         };
         let version = ballot.stamp.map(|stamp| {
-            html! { <code title={stamp.to_string()}>{ driver.ask(VersionName(stamp)) }</code> }
+            html! { <code translate="no" title={stamp.to_string()}>{ driver.ask(VersionName(stamp)) }</code> }
         });
         let after = ballot.at.map_or_else(|| "–".to_owned(), |at| number(at.since(story.began)));
         html! {
@@ -165,7 +165,7 @@ fn messages(story: &Story, driver: &Handle) -> Html {
             Fate::Lost { .. } => text!("lost").to_owned(),
             Fate::Waiting => text!("waiting").to_owned(),
         };
-        let name = html! { <code>{ arrow.message.to_string() }</code> };
+        let name = html! { <code translate="no">{ arrow.message.to_string() }</code> };
         html! {
             <tr>
                 <td>{ link(driver, Selection::Message(arrow.message), name) }</td>

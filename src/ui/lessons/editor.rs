@@ -206,7 +206,7 @@ fn events(text: &str, check: Option<&Check>) -> Html {
             platform::focus(EDITOR);
             let _ = platform::type_text(&line);
         };
-        html! { <li><button type="button" onclick={add}><code>{ pattern.clone() }</code></button></li> }
+        html! { <li><button type="button" onclick={add}><code translate="no">{ pattern.clone() }</code></button></li> }
     };
     let events = check.map_or(&[][..], |check| &check.events);
     html! {

@@ -20,7 +20,7 @@ pub fn endpoint(props: &PanelProps) -> Html {
             <h3>{ text!("Requests of your application") }</h3>
             if listed.is_empty() {
                 <p>{ text!("Point any AWS SDK or the AWS CLI to this server. Each request appears on the ring:") }</p>
-                <pre><code>{ format!("AWS_ENDPOINT_URL={address}") }</code></pre>
+                <pre translate="no"><code>{ format!("AWS_ENDPOINT_URL={address}") }</code></pre>
             } else {
                 <ol class="transcript unmarked" reversed=true>{ for listed }</ol>
             }
@@ -40,9 +40,9 @@ fn request(entry: &Entry, props: &PanelProps) -> Html {
     html! {
         <li key={entry.number} {class}>
             <button type="button" class="quiet" onclick={look} title={text!("Show request details")}>
-                <code>{ entry.line.clone() }</code>
+                <code translate="no">{ entry.line.clone() }</code>
             </button>
-            <pre>{ words }</pre>
+            <pre translate="no">{ words }</pre>
         </li>
     }
 }

@@ -19,12 +19,12 @@ pub fn lines(open: &LessonProgress, group: usize, kicker: &'static str, driver: 
                 if !line.caption.is_empty() { <p class="caption">{ line.caption.clone() }</p> }
                 <button type="button" {onclick}>
                     <span class="state" aria-hidden="true">{ mark }</span>
-                    <code>{ line.text.clone() }</code>
+                    <code translate="no">{ line.text.clone() }</code>
                     <span class="aloud">{ aloud }</span>
                 </button>
                 if let Some(why) = &line.refusal { <p class="caption">{ why.clone() }</p> }
                 if let LineState::Done(output) | LineState::Failed(output) = &line.state {
-                    if !output.is_empty() { <pre tabindex="0">{ output.clone() }</pre> }
+                    if !output.is_empty() { <pre translate="no" tabindex="0">{ output.clone() }</pre> }
                 }
             </li>
         }
@@ -107,7 +107,7 @@ fn button(open: &LessonProgress, group: usize, button: &Button, driver: &Handle)
             } else {
                 <button type="button" aria-disabled={is_busy.then_some("true")} {onclick}>{ mark }<span>{ button.words.clone() }{ aloud }</span></button>
             }
-            <code>{ commands.join("\n") }</code>
+            <code translate="no">{ commands.join("\n") }</code>
             if let Some(why) = problem { <p class="hint">{ why.clone() }</p> }
         </li>
     }

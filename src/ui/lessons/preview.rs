@@ -42,12 +42,12 @@ fn commands(lines: &[String], buttons: &[Button]) -> Html {
         html! {
             <div>
                 <p>if button.is_turn { <b>{ text!("Your turn") }{ ": " }</b> }{ button.words.clone() }</p>
-                <pre>{ lines[button.lines.clone()].join("\n") }</pre>
+                <pre translate="no">{ lines[button.lines.clone()].join("\n") }</pre>
             </div>
         }
     };
     match buttons.is_empty() {
-        true => html! { <pre>{ lines.join("\n") }</pre> },
+        true => html! { <pre translate="no">{ lines.join("\n") }</pre> },
         false => buttons.iter().map(button).collect(),
     }
 }

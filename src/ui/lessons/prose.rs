@@ -64,7 +64,7 @@ fn marked(spans: &[Span], marks: &Marks<'_>) -> Html {
         Span::Term { name, words } => {
             marks.terms.map_or_else(|| label(words), |it| it.named(name, label(words)))
         }
-        Span::Code(code) => html! { <code>{ code.clone() }</code> },
+        Span::Code(code) => html! { <code translate="no">{ code.clone() }</code> },
         Span::Emphasis(inner) => html! { <em>{ marked(inner, marks) }</em> },
         Span::Strong(inner) => html! { <strong>{ marked(inner, marks) }</strong> },
         Span::Link { to, words } if to == PROTOCOLS_LINK => (marks.protocols)(label(words)),
@@ -164,7 +164,9 @@ fn marked_passages(passages: &[Passage], marks: &Marks<'_>) -> Html {
             html! { <@{format!("h{}", (level + 2).clamp(4, 6))}>{ marked(words, marks) }</@> }
         }
         Passage::Quote(inner) => html! { <blockquote>{ marked(inner, marks) }</blockquote> },
-        Passage::Code(code) => html! { <pre class="listing" tabindex="0">{ code.clone() }</pre> },
+        Passage::Code(code) => {
+            html! { <pre translate="no" class="listing" tabindex="0">{ code.clone() }</pre> }
+        }
         Passage::Table { columns, rows } => table(columns, rows, marks),
         Passage::Rule => html! { <hr /> },
     };
@@ -201,7 +203,7 @@ fn Formula(latex: &String, is_block: bool) -> Html {
     });
     match &*math {
         Some(math) => Html::VRef(math.clone().into()),
-        None => html! { <code>{ latex.clone() }</code> },
+        None => html! { <code translate="no">{ latex.clone() }</code> },
     }
 }
 

@@ -85,7 +85,7 @@ pub fn present_steps(props: &PanelProps, last: Html) -> Html {
     html! {
         <div class="steps is-presented" role="group" aria-label={text!("Actions")}>
             { for buttons }
-            <button type="button" onclick={step}>{ text!("Step") }{ " " }<kbd>{ "." }</kbd></button>
+            <button type="button" onclick={step}>{ text!("Step") }{ " " }<kbd translate="no">{ "." }</kbd></button>
             { last }
         </div>
     }
@@ -96,7 +96,7 @@ fn button(props: &PanelProps, suggestion: Suggestion, is_next: bool, has_key: bo
     let onclick = props.driver.on_click(move |driver| Suggestions::of(driver).follow(&suggestion));
     html! {
         <button type="button" class={classes!("next", is_next.then_some("primary"))} data-step={key} {onclick}>
-            { title }if has_key { { " " }<kbd>{ key }</kbd> }
+            { title }if has_key { { " " }<kbd translate="no">{ key }</kbd> }
         </button>
     }
 }

@@ -91,7 +91,7 @@ fn row(listed: &Listed, saving: &Saving, change: &Callback<Change>) -> Html {
                     <input id="saved-name" aria-label={label} placeholder={label} maxlength="40"
                         onchange={change.reform(|event: Event| Change::Rename(event.target_unchecked_into::<HtmlInputElement>().value()))} />
                 } else if !summary.last_command.is_empty() {
-                    <code title={text!("Last command")} lang="en">{ summary.last_command.clone() }</code>
+                    <code translate="no" title={text!("Last command")} lang="en">{ summary.last_command.clone() }</code>
                 }
             </div>
             if !is_shown {

@@ -104,7 +104,7 @@ fn choices(markup: &UseStateHandle<Markup>) -> Html {
             .collect();
     });
     let controls = Control::NAMES.map(|name| html! {
-        <label class="check"><input type="checkbox" value={name} checked={markup.controls.contains(&name)} onchange={&toggle} /><code>{ name }</code></label>
+        <label class="check"><input type="checkbox" value={name} checked={markup.controls.contains(&name)} onchange={&toggle} /><code translate="no">{ name }</code></label>
     });
     html! {
         <>

@@ -99,7 +99,7 @@ pub fn help(props: &PanelProps) -> Html {
     let scene = &props.view.scene;
     let row = |(key, effect): (&'static str, &'static str)| {
         let [key, effect] = [key, effect].map(text::of);
-        html! { <><dt><kbd>{ key }</kbd></dt><dd>{ effect }</dd></> }
+        html! { <><dt><kbd translate="no">{ key }</kbd></dt><dd>{ effect }</dd></> }
     };
     html! {
         <>

@@ -101,7 +101,7 @@ pub fn playback(page: &Page) -> Html {
             <button type="button" id="step" class="round" aria-label={text!("Forward one event")}
                 title={text!("Forward one event, then pause (.)")} onclick={driver.performs(Action::Step)}>{ icon(FORWARD) }</button>
             { slider(view, driver, 0.0, true) }
-            <span id="clock" class="clock" ref={display.clock.clone()}></span>
+            <span id="clock" class="clock" translate="no" ref={display.clock.clone()}></span>
             { speed("speed", view, driver) }
             if view.scene.board.is_none() {
                 { if view.history_bar.is_at_end { skip(view, driver) } else { to_end(driver) } }

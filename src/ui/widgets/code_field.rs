@@ -54,7 +54,7 @@ pub fn CodeField(
     html! {
         <div class="code-field column">
             <label for={id}>{ label }</label>
-            <code-editor data-language={language} data-indents={indents.then_some("")} {oninput} {onkeydown}
+            <code-editor translate="no" data-language={language} data-indents={indents.then_some("")} {oninput} {onkeydown}
                 data-marks={marks.clone()} data-completions={completions}>
                 <textarea {id} class="code" rows="13" spellcheck="false" autocapitalize="off" autocomplete="off"
                     value={code.clone()} />

@@ -41,12 +41,15 @@ pub fn node_link(driver: &Handle, node: NodeId) -> Html {
 }
 
 pub fn item_link(driver: &Handle, key: &ItemKey) -> Html {
-    link(driver, Selection::Item(key.clone()), html! { <code>{ key.to_string() }</code> })
+    link(
+        driver,
+        Selection::Item(key.clone()),
+        html! { <code translate="no">{ key.to_string() }</code> },
+    )
 }
 
 pub fn request_link(driver: &Handle, request: RequestId, operation: &str) -> Html {
-    let content =
-        html! { <><b>{ request.to_string() }</b>{ " " }<code>{ operation.to_owned() }</code></> };
+    let content = html! { <><b>{ request.to_string() }</b>{ " " }<code translate="no">{ operation.to_owned() }</code></> };
     link(driver, Selection::Request(request), content)
 }
 
@@ -65,7 +68,7 @@ pub fn held_html(held: &Held, driver: &Handle) -> Html {
         let title = text!("Version ID and timestamp: {stamp}", stamp = version.stamp);
         html! {
             <div class="version">
-                <code {title}>{ driver.ask(VersionName(version.stamp)) }</code>
+                <code translate="no" {title}>{ driver.ask(VersionName(version.stamp)) }</code>
                 <div class="json" title={item.clone()}>
                     { item.unwrap_or_else(|| text!("deleted (tombstone)").to_owned()) }
                 </div>
@@ -79,7 +82,7 @@ pub fn held_html(held: &Held, driver: &Handle) -> Html {
         <>
             { for held.versions().iter().map(version) }
             if held.keeps_siblings() {
-                <div class="context">{ with_nodes(text!("context {context}"), &[("context", html! { <code>{ held.context().to_string() }</code> })]) }</div>
+                <div class="context">{ with_nodes(text!("context {context}"), &[("context", html! { <code translate="no">{ held.context().to_string() }</code> })]) }</div>
             }
         </>
     }

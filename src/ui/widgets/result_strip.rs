@@ -16,7 +16,7 @@ pub fn strip(status: &Status, json: Option<String>, button: Html) -> Html {
         <div class={classes!("outcome", tone_class(status.tone))} id="result" {role}>
             <p title={status.detail.clone()}><b>{ &status.title }</b>{ " " }<span>{ &status.detail }</span></p>
             { button }
-            if let Some(json) = json { <pre id="result-item" tabindex="0">{ json }</pre> }
+            if let Some(json) = json { <pre translate="no" id="result-item" tabindex="0">{ json }</pre> }
         </div>
     }
 }

@@ -111,7 +111,7 @@ fn in_force(view: &View, driver: &Handle) -> Html {
                     { for scheduled.iter().map(|(at, command)| html! {
                         <li><span>{ with_nodes(text!("At {at}: {command}"), &[
                             ("at", html! { number(at) }),
-                            ("command", html! { <code>{ command.clone() }</code> }),
+                            ("command", html! { <code translate="no">{ command.clone() }</code> }),
                         ]) }</span></li>
                     }) }
                 </ul>

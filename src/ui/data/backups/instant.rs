@@ -155,7 +155,7 @@ fn rows(preview: &Preview) -> Html {
     }
     let content = |when: &'static str, json: Option<&String>| {
         let value = match json {
-            Some(json) => html! { <code class="json">{ json.clone() }</code> },
+            Some(json) => html! { <code translate="no" class="json">{ json.clone() }</code> },
             None => html! { <span class="none">{ text!("no item") }</span> },
         };
         html! { <><dt>{ when }</dt><dd title={json.cloned()}>{ value }</dd></> }
@@ -163,7 +163,7 @@ fn rows(preview: &Preview) -> Html {
     let row = |row: &Row| {
         html! {
             <li key={row.key.clone()}>
-                <p><code><b>{ row.key.clone() }</b></code>{ " " }
+                <p><code translate="no"><b>{ row.key.clone() }</b></code>{ " " }
                     <span class="fate">{ row.fate.words() }</span></p>
                 <dl>{ content(text!("then"), row.was.as_ref()) }{ content(text!("now"), row.is.as_ref()) }</dl>
             </li>

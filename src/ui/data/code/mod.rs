@@ -139,7 +139,7 @@ fn Output(output: &Vec<OutputLine>) -> Html {
         html! {
             <li class={entry.is_bad.then_some("bad")}>
                 <span class="at">{ text::number(&entry.at) }</span>
-                <pre>{ entry.text.clone() }</pre>
+                <pre translate="no">{ entry.text.clone() }</pre>
                 if line > 0 {
                     <button type="button" class="link" onclick={look}>{ text!("line {line}", line) }</button>
                 }

@@ -131,8 +131,7 @@ pub fn editor(context: &Context) -> Html {
     let copy = context.shared.set(|state, _| platform::copy(&state.editor.request().line(), drop));
     let edit = context.shared.set(|state, body| state.editor.body = body);
     let Editor { verb, body, call } = &context.read().editor;
-    let json =
-        |_: &Reply, json: &str| html! { <pre id="call-response" tabindex="0">{ json }</pre> };
+    let json = |_: &Reply, json: &str| html! { <pre translate="no" id="call-response" tabindex="0">{ json }</pre> };
     html! {
         <>
             { select("call-verb", text!("Operation"), VERBS[*verb].2, &VERBS.map(|it| (it.2, text::of(it.2))), choose) }

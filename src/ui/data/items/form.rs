@@ -60,7 +60,7 @@ pub fn form(
     let key = |(at, key): (usize, &KeyAttribute)| {
         let (id, hint) = [("key", text!("Partition key")), ("sort-key", text!("Sort key"))][at];
         let set = context.on(move |context, text| type_key(context, at, text));
-        html! { <label><span lang="">{ &*key.name }</span>{ input(id, [&key.name, hint], &draft.key()[at], None, set) }</label> }
+        html! { <label><span lang="" translate="no">{ &*key.name }</span>{ input(id, [&key.name, hint], &draft.key()[at], None, set) }</label> }
     };
     html! {
         <>

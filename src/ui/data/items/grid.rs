@@ -141,12 +141,12 @@ fn scroll_when_shown(grid: Element, top: i32) -> Option<platform::Watcher> {
 fn head(Props { grid, on_toggle, .. }: &Props) -> Html {
     let width = |characters: usize| format!("--width:{characters}");
     let key = |(name, characters): &(String, usize)| {
-        html! { <th scope="col" lang="" class="is-key" style={width(*characters)}>{ name }</th> }
+        html! { <th scope="col" lang="" translate="no" class="is-key" style={width(*characters)}>{ name }</th> }
     };
     let other = |(at, column): (usize, &Column)| {
         let (title, is_open) = (column.path.title(), column.is_unfolded);
         html! {
-            <th scope="col" lang="" style={width(column.width)}>
+            <th scope="col" lang="" translate="no" style={width(column.width)}>
                 if column.has_parts {
                     <button type="button" class="link" aria-expanded={is_open.to_string()}
                         onclick={on_toggle.reform(move |_| at)}>{ title }</button>
@@ -184,9 +184,9 @@ fn row(props: &Props, row: &Row, place: usize, is_marked: bool, is_tab_stop: boo
     html! {
         <tr key={row.key.key().to_string()} class={is_gone.then_some("is-gone")} aria-rowindex={(place + 2).to_string()}
             aria-current={is_marked.then_some("true")} onclick={with_key(&props.on_edit)}>
-            <th scope="row" lang=""><button type="button" class="item-key" {tabindex}>{ key.next() }</button></th>
-            { for key.map(|sort| html! { <td lang="" class="is-key">{ sort }</td> }) }
-            { for row.cells.iter().map(|text| html! { <td lang="">{ text }</td> }) }
+            <th scope="row" lang="" translate="no"><button type="button" class="item-key" {tabindex}>{ key.next() }</button></th>
+            { for key.map(|sort| html! { <td lang="" translate="no" class="is-key">{ sort }</td> }) }
+            { for row.cells.iter().map(|text| html! { <td lang="" translate="no">{ text }</td> }) }
             <td class="rest" />
             <td class="item-replicas">
                 if let Some(note) = row.note { <em>{ note.words() }</em> }

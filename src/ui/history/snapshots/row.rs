@@ -91,7 +91,7 @@ fn facts(entry: &SnapshotEntry, ago: &str) -> Html {
             { for facts.into_iter().map(|fact| html! { <span>{ fact }</span> }) }
             if !about.after.is_empty() {
                 <span class="after" title={about.after.clone()}>
-                    { with_nodes(text!("last command: {line}"), &[("line", html! { <code>{ about.after.clone() }</code> })]) }
+                    { with_nodes(text!("last command: {line}"), &[("line", html! { <code translate="no">{ about.after.clone() }</code> })]) }
                 </span>
             }
         </p>

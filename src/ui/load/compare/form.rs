@@ -140,7 +140,7 @@ fn heading(at: usize, draft: &UseStateHandle<Draft>) -> Html {
                         aria-label={text!("Remove configuration {number}", number = at + 1)}>{ "✕" }</button>
                 }
             </span>
-            { for own.iter().map(|line| html! { <code>{ line }</code> }) }
+            { for own.iter().map(|line| html! { <code translate="no">{ line }</code> }) }
         </th>
     }
 }
