@@ -7,8 +7,8 @@ use super::files::save;
 use super::output::printable;
 use super::reading::{decode, read_text};
 use ringscope_course::homework::{
-    Assignment, Filled, FrequentMistake, Gradebook, Sender, Sheet, Submission, Task, WrongAnswer,
-    download,
+    Assignment, DueAttack, Filled, FrequentMistake, Gradebook, MarkedTry, Sender, Sheet,
+    Submission, Task, WrongAnswer, download,
 };
 use ringscope_course::practice::Attempt;
 use ringscope_engine::base::{Error, Result};
@@ -71,9 +71,7 @@ pub fn run(options: &Options) -> Result<()> {
     if options.tries {
         print_tries(&book);
     }
-    book.refused
-        .iter()
-        .for_each(|(file, why)| eprintln!("{}: {}", printable(file), printable(why)));
+    book.refused.iter().for_each(|it| eprintln!("{}: {}", printable(&it.file), printable(&it.why)));
     if let Some(((sheet, heading), out)) = sheet.zip(options.out.as_ref()) {
         let Filled { csv, summary, notes } = sheet.fill(&book, &heading)?;
         [summary].iter().chain(&notes).for_each(|line| eprintln!("{}", printable(line)));
@@ -150,7 +148,7 @@ fn add_text(name: &str, text: Result<String>, book: &mut Gradebook, judge: Optio
 
 /// If Node fails, the submission stays without a grade.
 fn attack(submission: &Submission, book: &mut Gradebook, judge: &Judge) -> Result<()> {
-    while let Some((task, job)) = book.attacks.due(&book.assignment, submission) {
+    while let Some(DueAttack { task, job }) = book.attacks.due(&book.assignment, submission) {
         eprintln!("{}", printable(&format!("Attacking {task} of {}", submission.student)));
         book.attacks.record(&job, &judge.run(&job, LONGEST_GRADING_S)?);
     }
@@ -185,9 +183,8 @@ fn print(book: &Gradebook) {
 
 fn print_tries(book: &Gradebook) {
     for row in &book.rows {
-        for (Attempt { exercise, replies, .. }, points) in
-            row.records.iter().flat_map(|it| &it.attempts)
-        {
+        for MarkedTry { attempt, points } in row.records.iter().flat_map(|it| &it.attempts) {
+            let Attempt { exercise, replies, .. } = attempt;
             outln!("\n{}", printable(&format!("{}: {}", row.student, exercise.line)));
             for (at, (part, reply)) in exercise.parts.iter().zip(replies).enumerate() {
                 let mark = match exercise.is_right(at, reply) {

@@ -10,7 +10,7 @@ use crate::base::Result;
 use crate::ui::driver::Feature;
 use crate::ui::platform;
 use crate::ui::practice::{Act, Card, Posed, seed};
-use ringscope_course::homework::{Student, Turn, points};
+use ringscope_course::homework::{MarkedTask, MarkedTry, Student, Turn, points};
 use ringscope_course::practice::Attempt;
 use ringscope_page::text;
 
@@ -20,7 +20,7 @@ const TITLE: &str = "exercise-title";
 #[derive(Clone)]
 pub struct Graded {
     student: String,
-    attempts: Vec<(Attempt, usize)>,
+    attempts: Vec<MarkedTry>,
     at: usize,
     /// The id of the button that has opened it.
     opener: String,
@@ -50,7 +50,7 @@ impl Posed for Turn {
 
 impl Posed for Graded {
     fn attempt(&self) -> &Attempt {
-        &self.attempts[self.at].0
+        &self.attempts[self.at].attempt
     }
 
     fn onward(&self) -> (Act, &'static str) {
@@ -62,7 +62,7 @@ impl Posed for Graded {
 }
 
 pub fn of_student(turn: &Rc<Turn>, student: &Student, homework: &Homework) -> Html {
-    let ((title, marks), [number, count]) = (&student.tasks[turn.task], turn.tries);
+    let (MarkedTask { title, marks }, [number, count]) = (&student.tasks[turn.task], turn.tries);
     let standing = [
         text!("Try {number} of {count}", number, count),
         text!("{score} of {most} points", score = points(marks), most = marks.len()),
@@ -73,8 +73,10 @@ pub fn of_student(turn: &Rc<Turn>, student: &Student, homework: &Homework) -> Ht
 
 pub fn of_lecturer(graded: &Rc<Graded>, homework: &Homework) -> Html {
     let Graded { student, attempts, at, .. } = &**graded;
-    let standing =
-        [text!("Try {number}", number = at + 1), text!("Points: {count}", count = attempts[*at].1)];
+    let standing = [
+        text!("Try {number}", number = at + 1),
+        text!("Points: {count}", count = attempts[*at].points),
+    ];
     let act = homework.driver.on(|driver, act| Homework::of(driver).act_as_lecturer(act));
     screen(graded.clone(), [text!("Grades"), student, &standing.join(" · ")], act, homework)
 }
@@ -141,7 +143,7 @@ impl Homework {
         let state = &mut *self.state.borrow_mut();
         let Some(graded) = state.shown_tries.as_mut().map(Rc::make_mut) else { return };
         match act {
-            Act::Make(made) => graded.attempts[graded.at].0.make(made),
+            Act::Make(made) => graded.attempts[graded.at].attempt.make(made),
             Act::Another => graded.at = (graded.at + 1) % graded.attempts.len(),
             _ => {
                 platform::focus_when_drawn(&graded.opener);

@@ -12,7 +12,7 @@ use super::state::Homework;
 use crate::ui::driver::Handle;
 use crate::ui::lessons::markdown;
 use crate::ui::widgets::{PanelProps, manual};
-use ringscope_course::homework::{Content, Gradebook, Kind, Mark, Point, Row, score};
+use ringscope_course::homework::{Content, Gradebook, Kind, Mark, MarkedPoint, Point, Row, score};
 use ringscope_page::help;
 use ringscope_page::learn::GRADE;
 use ringscope_page::text;
@@ -105,7 +105,7 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
             if !book.refused.is_empty() {
                 <div class="problem" role="alert" id="not-graded" tabindex="0">
                     <b>{ text!("Not graded") }</b>
-                    { for book.refused.iter().map(|(name, why)| html! { <p>{ text!("{name}: {why}", name, why) }</p> }) }
+                    { for book.refused.iter().map(|it| html! { <p>{ text!("{name}: {why}", name = it.file, why = it.why) }</p> }) }
                 </div>
             }
             if !book.rows.is_empty() {
@@ -134,7 +134,7 @@ fn row(book: &Gradebook, at: usize, notes: &[String], homework: &Rc<Homework>) -
             return Some(html! { <td><div class="grade-marks">{ tries(book, [at, number], homework) }</div></td> });
         }
         let content = Content::parse(&task.text_for(&submission.student).ok()?).ok()?;
-        let marks = row.tasks[number].iter().map(|(point, mark)| {
+        let marks = row.tasks[number].iter().map(|MarkedPoint { point, mark }| {
             let (sign, class) = match mark {
                 Mark::Earned => ("✓", "is-earned"),
                 Mark::Attempted => ("(✓)", ""),

@@ -12,7 +12,8 @@ use crate::ui::driver::{Driver, Feature};
 use crate::ui::lessons::OpenTask;
 use crate::ui::platform::{self, Unsaved};
 use ringscope_course::homework::{
-    Content, Gradebook, Kind, Point, Sender, Sheet, Submission, code_in, download, proof_of_run,
+    Content, DueAttack, Gradebook, Kind, Point, Sender, Sheet, Submission, code_in, download,
+    proof_of_run,
 };
 use ringscope_course::lessons::Origin;
 use ringscope_judge::{Job, LONGEST_GRADING_S};
@@ -25,7 +26,7 @@ impl HomeworkState {
     fn due(&self) -> Option<(String, Job)> {
         let (book, submission) =
             (self.book.as_ref()?, self.submissions.get(self.graded)?.1.as_ref().ok()?);
-        let (task, job) = book.attacks.due(&book.assignment, submission)?;
+        let DueAttack { task, job } = book.attacks.due(&book.assignment, submission)?;
         Some((text!("Attacking {task} of {student}", task, student = submission.student), job))
     }
 
@@ -170,7 +171,7 @@ impl Homework {
         }
         let origin = Origin::Task { name, address: String::new() };
         if task.is_level() {
-            let code = code_in(&proof).unwrap_or_default().1.to_owned();
+            let code = code_in(&proof).map_or("", |it| it.text).to_owned();
             let graded = Assigned { origin, text: task.with_images(&text), code, student: None };
             return build::OPEN_TASK.load().await?(&self.driver, graded).await;
         }

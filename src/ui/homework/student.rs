@@ -16,8 +16,8 @@ use crate::ui::driver::Feature;
 use crate::ui::lessons::{Lessons, OpenTask};
 use crate::ui::platform;
 use ringscope_course::homework::{
-    Assignment, CourseSystem, Home, Point, Student, Submission, proof_of_code, proof_of_run,
-    storage_key,
+    Assignment, CourseSystem, Home, LevelStart, Point, Student, Submission, proof_of_code,
+    proof_of_run, storage_key,
 };
 use ringscope_course::lessons::{Origin, TaskId};
 use ringscope_page::address::Destination;
@@ -156,7 +156,7 @@ impl Homework {
             on_answer: give.reform(|(question, answer)| (Point::Question(question), Ok(answer))),
             on_proof: give.reform(|(goal, proof)| (Point::Proof(goal), proof)),
         };
-        if let Some((name, code)) = level {
+        if let Some(LevelStart { name, code }) = level {
             let on_pass = task.on_proof.reform(|code: String| (0, Ok(proof_of_code(&code))));
             let level =
                 Assigned { origin: task.origin, text, code, student: Some((name, on_pass)) };

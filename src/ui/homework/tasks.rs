@@ -14,7 +14,7 @@ use crate::ui::platform;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::fields::typed;
 use crate::ui::widgets::hooks::use_text;
-use ringscope_course::homework::{CourseSystem, Mark, Marks, Student, Submission, points};
+use ringscope_course::homework::{CourseSystem, Mark, MarkedTask, Student, Submission, points};
 use ringscope_page::learn::{ASSIGN, GRADE, HOMEWORK};
 use ringscope_page::text;
 
@@ -80,8 +80,8 @@ fn name_form(name: &UseStateHandle<String>, homework: &Rc<Homework>) -> Html {
 }
 
 fn list(student: &Student, homework: &Rc<Homework>) -> Html {
-    let task = |(at, (title, marks)): (usize, &(String, Marks))| {
-        let open = marks.iter().filter(|(_, mark)| *mark == Mark::Missing).count();
+    let task = |(at, MarkedTask { title, marks }): (usize, &MarkedTask)| {
+        let open = marks.iter().filter(|it| it.mark == Mark::Missing).count();
         let state = if open == 0 {
             text!("done").to_owned()
         } else {

@@ -11,7 +11,7 @@ use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::board::{Board, Drawn};
 use crate::ui::widgets::drawing::facts;
-use ringscope_course::practice::{Attempt, Move, Round, Step, Target};
+use ringscope_course::practice::{Attempt, Hotspot, Illustration, Move, Round, Step};
 use ringscope_page::address::{Activity, Address, without_embed};
 use ringscope_page::text;
 
@@ -185,15 +185,15 @@ pub fn score(attempt: &Attempt) -> Html {
 fn picture(posed: &Rc<dyn Posed>, make: &Callback<Move>) -> Html {
     let (posed, make) = (Rc::clone(posed), make.clone());
     let draw = Callback::from(move |size| {
-        let (picture, targets) = posed.attempt().picture(size);
+        let Illustration { picture, hotspots } = posed.attempt().illustration(size);
         // The rows of the answer do the same for the keyboard.
-        let control = |(at, (area, target)): (usize, (_, Target))| {
+        let control = |(at, Hotspot { area, target }): (usize, Hotspot)| {
             let is_current = posed.attempt().is_about(&target);
             let class = classes!("exercise-target", is_current.then_some("is-current"));
             let onclick = make.reform(move |_| Move::Click(target.clone()));
             (at.to_string(), area, html! { <i {class} {onclick}></i> })
         };
-        Drawn { picture, controls: targets.into_iter().enumerate().map(control).collect() }
+        Drawn { picture, controls: hotspots.into_iter().enumerate().map(control).collect() }
     });
     html! { <Board {draw} /> }
 }

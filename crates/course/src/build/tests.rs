@@ -232,7 +232,7 @@ fn code_earns_its_point_only_by_a_new_verdict() {
     work.give("two", Point::Proof(0), "0.1.0\nhangs");
     book.add("early", Ok(work.clone()));
     assert_eq!((book.rows.len(), book.refused.len()), (0, 1));
-    while let Some((_, job)) = book.attacks.due(&book.assignment, &work) {
+    while let Some(job) = book.attacks.due(&book.assignment, &work).map(|it| it.job) {
         book.attacks.record(
             &job,
             &if job.code == "right" { Verdict::Passed { runs: 1 } } else { Verdict::Undecided },
@@ -257,10 +257,10 @@ fn homework_shows_no_solution_of_an_earlier_task_and_long_code_keeps_its_point()
         )
     };
     let mut ada = student(Submission::new("", "Ada"));
-    assert_eq!(ada.level(1).unwrap().1, LevelFile::parse(DISK).unwrap().start);
+    assert_eq!(ada.level(1).unwrap().code, LevelFile::parse(DISK).unwrap().start);
     let code: String = (0..2_000_u32).map(|it| Digest::of(&it.to_be_bytes()).short()).collect();
     ada.give(0, Point::Proof(0), Ok(proof_of_code(&code))).unwrap();
-    assert_eq!(ada.level(1).unwrap().1, code);
+    assert_eq!(ada.level(1).unwrap().code, code);
     let mut elsewhere =
         student(Submission::unpack(&ada.submission.pack_within(4_096).unwrap()).unwrap());
     elsewhere.store(false).unwrap();

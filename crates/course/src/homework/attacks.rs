@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Assignment, Mark, Point, Submission, Task, code_in, damaged};
+use super::{Assignment, Code, Mark, Point, Submission, Task, code_in, damaged};
 use crate::build::words;
 use ringscope_engine::base::{Digest, Result};
 use ringscope_judge::{self as judge, Job, LevelFile, Verdict};
@@ -13,6 +13,13 @@ use ringscope_page::text;
 #[derive(Default)]
 pub struct Attacks(BTreeMap<[u8; 16], Option<String>>);
 
+/// A job whose verdict a submission still needs.
+pub struct DueAttack {
+    /// The name of its task.
+    pub task: String,
+    pub job: Job,
+}
+
 fn key(job: &Job) -> [u8; 16] {
     Digest::of_parts(&[&Digest::of(job.level.as_bytes()).0, job.code.as_bytes()]).0
 }
@@ -20,8 +27,8 @@ fn key(job: &Job) -> [u8; 16] {
 /// Returns the version in which the code for a level has passed, and the job that attacks it again.
 fn job<'a>(task: &Task, submission: &'a Submission) -> Result<(&'a str, Job)> {
     let proof = submission.given(&task.name, Point::Proof(0));
-    let (version, code) = proof.and_then(code_in).ok_or_else(damaged)?;
-    Ok((version, Job::new(&task.text_for(&submission.student)?, code, judge::Task::FULL)?))
+    let Code { version, text } = proof.and_then(code_in).ok_or_else(damaged)?;
+    Ok((version, Job::new(&task.text_for(&submission.student)?, text, judge::Task::FULL)?))
 }
 
 impl Task {
@@ -31,15 +38,16 @@ impl Task {
 }
 
 impl Attacks {
-    /// Returns a job whose verdict the submission still needs, with the name of its task.
-    pub fn due(&self, assignment: &Assignment, submission: &Submission) -> Option<(String, Job)> {
+    pub fn due(&self, assignment: &Assignment, submission: &Submission) -> Option<DueAttack> {
         let levels = assignment
             .tasks
             .iter()
             .filter(|it| it.is_level() && submission.assignment == assignment.title);
-        let mut jobs =
-            levels.filter_map(|task| Some((task.name.clone(), job(task, submission).ok()?.1)));
-        jobs.find(|(_, job)| !self.0.contains_key(&key(job)))
+        let mut attacks = levels.filter_map(|task| {
+            let (_, job) = job(task, submission).ok()?;
+            Some(DueAttack { task: task.name.clone(), job })
+        });
+        attacks.find(|it| !self.0.contains_key(&key(&it.job)))
     }
 
     pub fn record(&mut self, job: &Job, verdict: &Verdict) {

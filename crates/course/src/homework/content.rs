@@ -55,9 +55,15 @@ pub fn proof_of_code(code: &str) -> String {
     format!("{}\n{code}", env!("CARGO_PKG_VERSION"))
 }
 
-/// Returns the version and the code of such a proof.
-pub fn code_in(proof: &str) -> Option<(&str, &str)> {
-    proof.split_once('\n')
+/// A student's program, and the version of Ringscope in which it has passed.
+pub struct Code<'a> {
+    pub version: &'a str,
+    pub text: &'a str,
+}
+
+/// Reads a proof that [`proof_of_code`] has made.
+pub fn code_in(proof: &str) -> Option<Code<'_>> {
+    proof.split_once('\n').map(|(version, text)| Code { version, text })
 }
 
 impl Content {

@@ -32,8 +32,8 @@ impl Row {
             text!("The exercises earn nothing, because they are the work of {author}.", author);
         self.notes.extend((!self.notes.contains(&note)).then_some(note));
         self.records.fill(Record::default());
-        let shares = self.tasks.iter_mut().flatten().filter(|it| it.0 == Point::Share);
-        shares.for_each(|it| it.1 = Mark::Wrong);
+        let shares = self.tasks.iter_mut().flatten().filter(|it| it.point == Point::Share);
+        shares.for_each(|it| it.mark = Mark::Wrong);
     }
 }
 

@@ -29,7 +29,7 @@ pub fn is_hidden(path: &str) -> bool {
 /// Whether a file is Moodle's page for a text field that the student has left empty.
 pub fn is_empty_text(path: &str, text: &str) -> bool {
     let is_shown = |piece: &str| {
-        let after_tag = piece.split_once('>').map_or(piece, |it| it.1);
+        let after_tag = piece.split_once('>').map_or(piece, |(_, rest)| rest);
         piece.contains("href") || !after_tag.replace("&nbsp;", "").trim().is_empty()
     };
     path.ends_with("onlinetext.html") && !text.split('<').any(is_shown)

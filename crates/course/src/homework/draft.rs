@@ -28,7 +28,7 @@ impl Student {
         }
         let stored = self.storage.as_ref().and_then(|it| it.read(&self.key_of_draft(task)));
         let stored = stored.and_then(|it| serde_json::from_str::<(String, Vec<Reply>)>(&it).ok());
-        if let Some((_, replies)) = stored.filter(|it| it.0 == line.to_string()) {
+        if let Some((_, replies)) = stored.filter(|(own, _)| *own == line.to_string()) {
             new.take(&replies, Part::can_show);
         }
         new

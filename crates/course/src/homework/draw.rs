@@ -59,7 +59,7 @@ impl Student {
     pub(super) fn next_exercise(&mut self, at: usize, record: &Record, draw: u32) -> Result<Drawn> {
         let (task, student) = (&self.assignment.tasks[at], self.submission.identity());
         let task = (task, task.pool.as_ref().ok_or_else(super::damaged)?);
-        let seen = Vec::from_iter(record.attempts.iter().map(|(tried, _)| tried.exercise.look()));
+        let seen = Vec::from_iter(record.attempts.iter().map(|it| it.attempt.exercise.look()));
         let mut drawn = |draw: u32| {
             let exercise = self.grader.examiner.exercise(task, (&student, draw), record.used)?;
             Result::<_>::Ok(Drawn { exercise, draw })

@@ -3,9 +3,9 @@
 //! Right answers are often equal, and so are the runs that a lesson's buttons make. Such work is named only
 //! if it also has the same typed name.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Content, Gradebook, Mark, Marks, Point, Row, code_in};
+use super::{Content, Gradebook, Mark, MarkedPoint, Marks, Point, Row, code_in};
 use crate::lessons::progress::needs_playground;
 use ringscope_engine::base::{Digest, joined};
 use ringscope_page::share::Run;
@@ -23,13 +23,13 @@ pub(super) fn is_personal<'a>(
     given: &dyn Fn(Point) -> Option<&'a str>,
 ) -> bool {
     let squeezed = |code: &str| code.replace(char::is_whitespace, "");
-    marks.iter().any(|(point, mark)| {
+    marks.iter().any(|MarkedPoint { point, mark }| {
         let proof = given(*point).unwrap_or_default();
         match (mark, point, content) {
             (Mark::Missing | Mark::Omitted, ..) | (Mark::Earned, Point::Question(_), _) => false,
             (Mark::Wrong | Mark::Attempted | Mark::Invalid(_), ..) => true,
             (_, _, Content::Level(level)) => {
-                code_in(proof).is_some_and(|it| squeezed(it.1) != squeezed(&level.solution))
+                code_in(proof).is_some_and(|it| squeezed(it.text) != squeezed(&level.solution))
             }
             (_, _, Content::Lesson(lesson)) => has_own_commands(lesson, proof),
             // The first star was won with more moves than par.
@@ -52,13 +52,11 @@ impl Gradebook {
     /// Returns the groups of students with equal work. Each student has the index of a row in it.
     pub(super) fn equal_work(&self) -> Vec<Vec<usize>> {
         let digests: Vec<_> = self.rows.iter().map(|row| self.digest_of_work(row)).collect();
-        let mut personal = BTreeMap::new();
-        for (digest, _) in digests.iter().zip(&self.rows).filter(|it| it.1.is_personal) {
-            personal.insert(*digest, ());
-        }
+        let personal = digests.iter().zip(&self.rows).filter(|(_, row)| row.is_personal);
+        let personal = BTreeSet::from_iter(personal.map(|(digest, _)| *digest));
         let mut groups = BTreeMap::<_, Vec<usize>>::new();
         for (at, (row, digest)) in self.rows.iter().zip(digests).enumerate() {
-            let name = (!personal.contains_key(&digest)).then(|| row.submission.identity());
+            let name = (!personal.contains(&digest)).then(|| row.submission.identity());
             let group = groups.entry((digest, name)).or_default();
             // The rows of one student follow each other.
             if group.last().is_none_or(|last| self.rows[*last].key != row.key) {
@@ -71,9 +69,7 @@ impl Gradebook {
     fn digest_of_work(&self, row: &Row) -> [u8; 16] {
         let tasks = self.assignment.tasks.iter().zip(&row.tasks);
         let given = tasks.flat_map(|(task, marks)| {
-            marks
-                .iter()
-                .map(|(point, _)| row.submission.given(&task.name, *point).unwrap_or_default())
+            marks.iter().map(|it| row.submission.given(&task.name, it.point).unwrap_or_default())
         });
         let tries = row.submission.tasks.iter().flat_map(|it| &it.tries).map(|it| &*it.digest);
         Digest::of(joined(given.chain(tries), "\0").as_bytes()).0

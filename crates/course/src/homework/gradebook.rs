@@ -1,12 +1,14 @@
 //! The grades of all students, and their most frequent wrong answers and mistakes.
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::assignment::identity;
 use super::equal_work::is_personal;
 use super::names::is_typed;
 use super::{
-    Assignment, Attacks, Content, Grader, Mark, Marks, Point, Record, Sender, Submission, score,
+    Assignment, Attacks, Content, Grader, Mark, MarkedPoint, Marks, Point, Record, Sender,
+    Submission, score,
 };
 use crate::practice::Mistake;
 use ringscope_engine::base::{Digest, Error, Result};
@@ -20,14 +22,28 @@ pub struct Gradebook {
     pub assignment: Assignment,
     /// In the order of the students' names.
     pub rows: Vec<Row>,
-    /// The files that could not be graded, each with the reason.
-    pub refused: Vec<(String, String)>,
+    pub refused: Vec<Refusal>,
     pub attacks: Attacks,
     grader: Grader,
     /// Why the solution of a task fails, if it does, by the digest of the task's text with a student's values.
     flaws: BTreeMap<[u8; 16], Option<String>>,
-    /// How often a wrong answer was given, by the numbers of its task and question.
-    wrong: BTreeMap<(usize, usize, String), usize>,
+    /// How often each wrong answer was given.
+    wrong: BTreeMap<Given, usize>,
+}
+
+/// A file that could not be graded.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Refusal {
+    pub file: String,
+    pub why: String,
+}
+
+/// An answer, with the numbers of its task and question.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Given {
+    task: usize,
+    question: usize,
+    answer: String,
 }
 
 pub struct Row {
@@ -86,8 +102,11 @@ impl Gradebook {
     pub fn add(&mut self, file: &str, submission: Result<Submission>) {
         if let Err(error) = submission.and_then(|submission| self.grade(file, submission)) {
             // The advice for a table in another format does not apply to a student's document.
-            let what = error.message.split_once(':').filter(|it| it.1.contains("CSV"));
-            let refusal = (file.to_owned(), what.map_or(&*error.message, |it| it.0).to_owned());
+            let why = match error.message.split_once(':') {
+                Some((what, advice)) if advice.contains("CSV") => what,
+                _ => &error.message,
+            };
+            let refusal = Refusal { file: file.to_owned(), why: why.to_owned() };
             self.refused.extend((!self.refused.contains(&refusal)).then_some(refusal));
         }
     }
@@ -120,7 +139,9 @@ impl Gradebook {
                 return Ok(record.marks(pool));
             }
             let mut marks = self.grader.marks(task, &submission)?;
-            if let ([(_, mark @ Mark::Earned)], true) = (&mut marks[..], task.is_level()) {
+            if let ([MarkedPoint { mark: mark @ Mark::Earned, .. }], true) =
+                (&mut marks[..], task.is_level())
+            {
                 let due = || Error::refused(text!("its code was not attacked"));
                 *mark = self.attacks.mark(task, &submission).ok_or_else(due)?;
             }
@@ -180,12 +201,10 @@ impl Gradebook {
             let variant = self.grader.variant(task, &submission.student)?;
             let (content, Digest(digest)) = (&variant.content, variant.digest);
             let is_missed =
-                |it: &(Point, Mark)| matches!(it.0, Point::Proof(_)) && it.1 != Mark::Earned;
+                |it: &MarkedPoint| matches!(it.point, Point::Proof(_)) && it.mark != Mark::Earned;
             if marks.iter().any(is_missed) {
-                if self.flaws.get(&digest).is_none() {
-                    self.flaws.insert(digest, content.check().err().map(|it| it.message));
-                }
-                if let Some(Some(why)) = self.flaws.get(&digest) {
+                let check = || content.check().err().map(|it| it.message);
+                if let Some(why) = self.flaws.entry(digest).or_insert_with(check) {
                     row.has_flawed_task = true;
                     row.notes.push(text!(
                         "Check the points for {task} yourself. {why}",
@@ -195,7 +214,7 @@ impl Gradebook {
                 }
             }
             row.is_personal |= is_personal(content, marks, &|it| submission.given(&task.name, it));
-            for (point, mark) in marks {
+            for MarkedPoint { point, mark } in marks {
                 let why = match (mark, *point) {
                     (Mark::Missing | Mark::Earned, _) => continue,
                     (Mark::Wrong | Mark::Attempted, Point::Question(_)) if is_repeated => continue,
@@ -203,10 +222,8 @@ impl Gradebook {
                         let words = submission
                             .given(&task.name, *point)
                             .and_then(|it| content.words(*point, it));
-                        *self
-                            .wrong
-                            .entry((at, question, words.unwrap_or_default()))
-                            .or_default() += 1;
+                        let given = Given { task: at, question, answer: words.unwrap_or_default() };
+                        *self.wrong.entry(given).or_default() += 1;
                         continue;
                     }
                     (Mark::Wrong | Mark::Attempted, _) => text!("the replay does not reach it"),
@@ -222,9 +239,9 @@ impl Gradebook {
     /// The most frequent one is first. A question has the first of its varying values.
     pub fn wrong_answers(&self) -> Vec<WrongAnswer> {
         let mut all: Vec<_> = self.wrong.iter().collect();
-        all.sort_by(|a, b| b.1.cmp(a.1).then(a.0.cmp(b.0)));
+        all.sort_by_key(|(_, count)| Reverse(**count));
         let listed =
-            all.into_iter().take(LISTED).filter_map(|((task, question, answer), count)| {
+            all.into_iter().take(LISTED).filter_map(|(Given { task, question, answer }, count)| {
                 let task = &self.assignment.tasks[*task];
                 let Content::Lesson(lesson) = Content::parse(&task.text).ok()? else {
                     return None;
@@ -244,16 +261,15 @@ impl Gradebook {
     pub fn mistakes(&self) -> Vec<FrequentMistake> {
         let mut counts = BTreeMap::<(usize, Mistake), usize>::new();
         for rows in self.rows.chunk_by(|one, next| one.key == next.key) {
-            let mut own = BTreeMap::new();
+            let mut own = BTreeSet::new();
             for (task, record) in rows.iter().flat_map(|it| it.records.iter().enumerate()) {
-                for mistake in record.attempts.iter().flat_map(|it| it.0.mistakes()) {
-                    own.insert((task, mistake), ());
-                }
+                let mistakes = record.attempts.iter().flat_map(|it| it.attempt.mistakes());
+                own.extend(mistakes.map(|mistake| (task, mistake)));
             }
-            own.keys().for_each(|it| *counts.entry(*it).or_default() += 1);
+            own.into_iter().for_each(|it| *counts.entry(it).or_default() += 1);
         }
         let mut all: Vec<_> = counts.iter().collect();
-        all.sort_by(|a, b| b.1.cmp(a.1).then(a.0.cmp(b.0)));
+        all.sort_by_key(|(_, count)| Reverse(**count));
         let listed = |(&(task, mistake), &students): (&(usize, Mistake), &usize)| FrequentMistake {
             students,
             task: self.assignment.tasks[task].name.clone(),

@@ -28,11 +28,17 @@ impl Mark {
     }
 }
 
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MarkedPoint {
+    pub point: Point,
+    pub mark: Mark,
+}
+
 /// The points of one task.
-pub type Marks = Vec<(Point, Mark)>;
+pub type Marks = Vec<MarkedPoint>;
 
 pub fn score(marks: &Marks) -> usize {
-    marks.iter().filter(|(_, mark)| mark.counts()).count()
+    marks.iter().filter(|it| it.mark.counts()).count()
 }
 
 /// Remembers its marks, since many students give the same answers and runs.
@@ -74,7 +80,7 @@ impl Grader {
                     mark
                 }
             };
-            (point, mark)
+            MarkedPoint { point, mark }
         });
         Ok(marks.collect())
     }

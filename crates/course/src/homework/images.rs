@@ -18,7 +18,8 @@ const LONGEST_WITH_IMAGES: usize = 4_000_000;
 
 /// Returns the media type of an image after `image/`, by the ending of its name. None for another file.
 pub fn image_type(name: &str) -> Option<&'static str> {
-    match &*name.rsplit_once('.')?.1.to_ascii_lowercase() {
+    let (_, ending) = name.rsplit_once('.')?;
+    match &*ending.to_ascii_lowercase() {
         "svg" => Some("svg+xml"),
         "jpg" => Some("jpeg"),
         ending => ["png", "jpeg", "gif", "webp", "avif"].into_iter().find(|it| *it == ending),
@@ -29,7 +30,8 @@ impl Task {
     /// Returns the relative addresses of the images that the task shows and does not contain.
     pub fn missing_images(&self) -> Vec<String> {
         let mut missing = Vec::new();
-        for (address, _) in self.texts_with_other_images().iter().flat_map(|it| shown(it)) {
+        for Image { address, .. } in self.texts_with_other_images().iter().flat_map(|it| shown(it))
+        {
             let is_relative = !address.contains(':') && !address.starts_with('/');
             if is_relative && self.image(&address).is_none() && !missing.contains(&address) {
                 missing.push(address);
@@ -41,7 +43,7 @@ impl Task {
     /// Returns the text with its first values, and with all others if they change the images' addresses.
     fn texts_with_other_images(&self) -> Vec<String> {
         let Ok(variation) = self.variation() else { return Vec::new() };
-        let addresses = |text: &str| Vec::from_iter(shown(text).into_iter().map(|it| it.0));
+        let addresses = |text: &str| Vec::from_iter(shown(text).into_iter().map(|it| it.address));
         let mut texts = variation.all().map(|values| variation.text_with(&values));
         let first = texts.next().unwrap_or_default();
         let vary = addresses(&first) != addresses(&self.text);
@@ -78,7 +80,7 @@ impl Task {
     /// Returns a text of the task with the images in the place of their addresses.
     pub fn with_images(&self, text: &str) -> String {
         let mut filled = text.to_owned();
-        for (address, place) in shown(text).into_iter().rev() {
+        for Image { address, place } in shown(text).into_iter().rev() {
             if let Some(data) = self.image(&address) {
                 filled.replace_range(place, &format!("]({data})"));
             }
@@ -91,8 +93,14 @@ impl Task {
     }
 }
 
-/// Returns the address of each image in a text, and the place of the markup after its description.
-fn shown(text: &str) -> Vec<(String, Range<usize>)> {
+struct Image {
+    address: String,
+    /// The markup after its description.
+    place: Range<usize>,
+}
+
+/// Returns the images in a text.
+fn shown(text: &str) -> Vec<Image> {
     // Questions and goals are Markdown inside of blocks.
     let unfenced = text.replace("```", "***").replace("~~~", "***");
     let (mut images, mut open, mut described) = (Vec::new(), None, 0);
@@ -102,7 +110,9 @@ fn shown(text: &str) -> Vec<(String, Range<usize>)> {
                 (open, described) = (Some(dest_url.to_string()), place.start + "![".len());
             }
             Event::End(TagEnd::Image) => {
-                images.extend(open.take().map(|it| (it, described..place.end)));
+                images.extend(
+                    open.take().map(|address| Image { address, place: described..place.end }),
+                );
             }
             _ => described = place.end,
         }

@@ -4,7 +4,7 @@
 //! stays, so a merge neither lowers the points nor uses up a try.
 
 use super::tries::{Checked, Examiner};
-use super::{Pool, Student, Submission, Task, Try};
+use super::{MarkedTry, Pool, Student, Submission, Task, Try};
 use ringscope_engine::base::{Error, Result};
 use ringscope_page::text;
 
@@ -37,7 +37,9 @@ impl Tries {
         let (mut tries, student) = (Self::default(), work.identity());
         for made in work.tries(&task.name).iter().cloned() {
             match examiner.check((task, pool), &student, &made, tries.numbered.len())? {
-                Checked::Marked(_, points) => tries.numbered.push(Ranked { made, points }),
+                Checked::Marked(MarkedTry { points, .. }) => {
+                    tries.numbered.push(Ranked { made, points })
+                }
                 Checked::Omitted => tries.numbered.push(Ranked { points: made.points, made }),
                 Checked::Foreign => tries.foreign.push(made),
             }

@@ -42,19 +42,19 @@ mod turn;
 mod variant;
 
 pub use assignment::{Assignment, Task};
-pub use attacks::Attacks;
-pub use content::{Content, Point, code_in, proof_of_code, proof_of_fix, proof_of_run};
+pub use attacks::{Attacks, DueAttack};
+pub use content::{Code, Content, Point, code_in, proof_of_code, proof_of_fix, proof_of_run};
 pub use course::{Api, CourseSystem};
-pub use gradebook::{FrequentMistake, Gradebook, Row, WrongAnswer};
-pub use grader::{Grader, Mark, Marks, score};
+pub use gradebook::{FrequentMistake, Gradebook, Refusal, Row, WrongAnswer};
+pub use grader::{Grader, Mark, MarkedPoint, Marks, score};
 pub use home::{Home, storage_key};
 pub use images::image_type;
 pub use pool::Pool;
 pub use sender::Sender;
 pub use sheet::{Filled, Sheet};
-pub use student::{Student, points};
+pub use student::{LevelStart, MarkedTask, Student, points};
 pub use submission::{Submission, Work};
-pub use tries::{MOST_TRIES, Record, Try};
+pub use tries::{MOST_TRIES, MarkedTry, Record, Try};
 pub use turn::Turn;
 
 use ringscope_engine::base::{Error, Result, named};

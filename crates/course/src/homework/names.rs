@@ -31,9 +31,10 @@ fn letters(name: &str) -> String {
 /// Returns those that no wrong encoding changes, if they are most of the name's letters.
 fn ascii_letters(name: &str) -> Option<String> {
     let next = name.chars().skip(1).chain([' ']);
-    let unaccented = name.chars().zip(next).filter(|it| !matches!(it.1, '\u{300}'..='\u{36f}'));
+    let unaccented =
+        name.chars().zip(next).filter(|(_, next)| !matches!(next, '\u{300}'..='\u{36f}'));
     let ascii: String = unaccented
-        .map(|it| it.0.to_ascii_lowercase())
+        .map(|(letter, _)| letter.to_ascii_lowercase())
         .filter(char::is_ascii_alphanumeric)
         .collect();
     let count = |text: &str| text.chars().filter(|it| it.is_alphabetic()).count();
@@ -64,7 +65,9 @@ pub(super) fn may_be_typed(in_path: &str, typed: &str) -> bool {
 
 /// Whether two paths name members of one group, as `Team A-Ada Byron` does.
 pub(super) fn share_group(one: &str, other: &str) -> bool {
-    one.split_once('-').zip(other.split_once('-')).is_some_and(|(one, other)| one.0 == other.0)
+    one.split_once('-')
+        .zip(other.split_once('-'))
+        .is_some_and(|((one, _), (other, _))| one == other)
 }
 
 /// Returns what the spellings of a name or of a student's ID have in common: its words in alphabetical

@@ -136,7 +136,7 @@ impl Assignment {
             0 => (earlier, kind.name().to_owned()),
             _ => (earlier, format!("{}-{}", kind.name(), earlier + 1)),
         };
-        let is_free = |it: &(u32, String)| self.tasks.iter().all(|task| task.name != it.1);
+        let is_free = |(_, name): &(u32, String)| self.tasks.iter().all(|task| task.name != *name);
         (0..).map(name).find(is_free).expect("there are more names than tasks")
     }
 

@@ -194,10 +194,10 @@ impl Sheet {
                 let id = heading.trim().strip_suffix(')').and_then(|it| it.rsplit_once('('));
                 let is_total =
                     self.maxima.is_some_and(|line| self.maximum(line, *at).starts_with('('));
-                id.is_some_and(|it| is_digits(it.1)) && !is_total
+                id.is_some_and(|(_, id)| is_digits(id)) && !is_total
             }
         };
-        self.head.iter().enumerate().filter(is_assignment).map(|it| it.1.as_str()).collect()
+        self.head.iter().enumerate().filter(is_assignment).map(|(_, name)| name.as_str()).collect()
     }
 
     /// Returns the one heading that has this title, or else its words, or else contains these.
@@ -207,8 +207,10 @@ impl Sheet {
             let mut fitting = all.iter().copied().filter(|it| fits(it));
             fitting.next().filter(|_| fitting.next().is_none())
         };
-        only(&|it| it.rsplit_once('(').is_none_or(|it| it.0.trim() == exact.trim()))
-            .or_else(|| only(&|it| it.rsplit_once('(').is_some_and(|it| words(it.0) == title)))
+        only(&|it| it.rsplit_once('(').is_none_or(|(name, _)| name.trim() == exact.trim()))
+            .or_else(|| {
+                only(&|it| it.rsplit_once('(').is_some_and(|(name, _)| words(name) == title))
+            })
             .or_else(|| only(&|it| words(it).contains(&title)))
     }
 
@@ -369,7 +371,7 @@ impl Sheet {
             (text!("An earlier grade is replaced:"), replaced),
             (text!("Moodle 5.3 skips an uploaded grade of 0, so enter these yourself:"), zeros),
         ]);
-        let notes = notes.iter().filter(|it| !it.1.is_empty());
+        let notes = notes.iter().filter(|(_, names)| !names.is_empty());
         let notes = notes.map(|(why, names)| format!("{why} {}", names.join("; ")));
         Ok(Filled {
             csv: self.to_csv(&lines, column),
@@ -386,7 +388,11 @@ impl Sheet {
         let last = self.column(SECTION).filter(|_| self.system == System::Canvas);
         let is_kept = |at: usize| at == column || last.is_none_or(|last| at <= last);
         for line in [&self.head].into_iter().chain(lines) {
-            let cells = line.iter().enumerate().filter(|it| is_kept(it.0)).map(|it| it.1.clone());
+            let cells = line
+                .iter()
+                .enumerate()
+                .filter(|(at, _)| is_kept(*at))
+                .map(|(_, cell)| cell.clone());
             write_cells(&cells.collect::<Vec<_>>(), &mut csv);
         }
         csv

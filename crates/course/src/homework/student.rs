@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{
-    Assignment, CourseSystem, Grader, Mark, Marks, Point, Submission, code_in, storage_key,
+    Assignment, CourseSystem, Grader, Mark, MarkedPoint, Marks, Point, Submission, code_in,
+    storage_key,
 };
 use crate::lessons::TaskId;
 use crate::practice::Attempt;
@@ -18,8 +19,7 @@ pub struct Student {
     /// The assignment's name in the storage.
     pub id: TaskId,
     pub submission: Submission,
-    /// The title and the marks of each task.
-    pub tasks: Vec<(String, Marks)>,
+    pub tasks: Vec<MarkedTask>,
     pub course: Option<CourseSystem>,
     /// None if the browser denies it.
     pub(super) storage: Option<Box<dyn TextStorage>>,
@@ -30,9 +30,21 @@ pub struct Student {
     pub(super) draw_elsewhere: Option<u32>,
 }
 
+pub struct MarkedTask {
+    pub title: String,
+    pub marks: Marks,
+}
+
+/// The code with which a student begins a level.
+pub struct LevelStart {
+    /// The name under which its draft is stored.
+    pub name: String,
+    pub code: String,
+}
+
 /// The points that a student sees. A run that was left out had been checked before.
 pub fn points(marks: &Marks) -> usize {
-    marks.iter().filter(|(_, mark)| mark.counts() || *mark == Mark::Omitted).count()
+    marks.iter().filter(|it| it.mark.counts() || it.mark == Mark::Omitted).count()
 }
 
 impl Student {
@@ -49,13 +61,13 @@ impl Student {
     }
 
     pub fn marks(&self) -> impl Iterator<Item = &Mark> {
-        self.tasks.iter().flat_map(|(_, marks)| marks).map(|(_, mark)| mark)
+        self.tasks.iter().flat_map(|it| &it.marks).map(|it| &it.mark)
     }
 
-    /// If a task is a level, returns the name for its draft, and the student's code to begin with: that which
-    /// has passed this level, or else the nearest one before it. Without any, it is the first program of the
-    /// assignment's first level, because that of a later level is the solution of an earlier one.
-    pub fn level(&self, task: usize) -> Option<(String, String)> {
+    /// If a task is a level, returns the student's code that has passed this level, or else the nearest one
+    /// before it. Without any, it is the first program of the assignment's first level, because that of a later
+    /// level is the solution of an earlier one.
+    pub fn level(&self, task: usize) -> Option<LevelStart> {
         let tasks = &self.assignment.tasks[..=task];
         let own = tasks.last().filter(|it| it.is_level())?;
         let levels = || tasks.iter().filter(|it| it.is_level());
@@ -64,11 +76,11 @@ impl Student {
             .find_map(|it| code_in(self.submission.given(&it.name, Point::Proof(0))?));
         let first = || Some(LevelFile::parse(&levels().next()?.text).ok()?.start);
         let is_passed = self.submission.given(&own.name, Point::Proof(0)).is_some();
-        let code = passed.map(|(_, code)| code.to_owned()).or_else(first)?;
+        let code = passed.map(|code| code.text.to_owned()).or_else(first)?;
         let code =
             if is_passed { code } else { LevelFile::parse(&own.text).ok()?.beginning(Some(&code)) };
         let name = format!("{}/{}/{}", self.id.name(), self.submission.identity(), own.name);
-        Some((name, code))
+        Some(LevelStart { name, code })
     }
 
     /// Adds an answer, or a proof that the lecturer's replay will accept. A review adds nothing.
@@ -87,9 +99,9 @@ impl Student {
             ))
         };
         changed.give(&task.name, point, &given.map_err(|error| refusal(&error.message))?);
-        match self.grader.marks(task, &changed)?.into_iter().find(|(it, _)| *it == point) {
-            Some((_, Mark::Invalid(why))) => return Err(refusal(&why)),
-            Some((Point::Proof(_), Mark::Wrong)) => {
+        match self.grader.marks(task, &changed)?.into_iter().find(|it| it.point == point) {
+            Some(MarkedPoint { mark: Mark::Invalid(why), .. }) => return Err(refusal(&why)),
+            Some(MarkedPoint { point: Point::Proof(_), mark: Mark::Wrong }) => {
                 return Err(refusal(text!("the replay does not reach it")));
             }
             _ => self.submission = changed,
@@ -139,10 +151,10 @@ impl Student {
     fn count(&mut self) -> Result<()> {
         let tasks = self.assignment.tasks.iter().map(|task| {
             let title = task.title_for(&self.submission.student)?;
-            Ok((title, self.grader.marks(task, &self.submission)?))
+            Ok(MarkedTask { title, marks: self.grader.marks(task, &self.submission)? })
         });
         self.tasks = tasks.collect::<Result<_>>()?;
-        self.submission.score = self.tasks.iter().map(|(_, marks)| points(marks)).sum();
+        self.submission.score = self.tasks.iter().map(|it| points(&it.marks)).sum();
         Ok(())
     }
 

@@ -49,8 +49,8 @@ impl Work {
     /// The tries that still have their replies, except the best one.
     fn beaten_tries(&mut self) -> impl Iterator<Item = &mut Try> {
         let best = (0..self.tries.len()).max_by_key(|at| self.tries[*at].points);
-        let others = self.tries.iter_mut().enumerate().filter(move |it| Some(it.0) != best);
-        others.map(|it| it.1).filter(|it| !it.is_omitted())
+        let others = self.tries.iter_mut().enumerate().filter(move |(at, _)| Some(*at) != best);
+        others.map(|(_, made)| made).filter(|it| !it.is_omitted())
     }
 }
 

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Assignment, Mark, Marks, Point, Pool, Submission, Task};
+use super::{Assignment, Mark, MarkedPoint, Marks, Point, Pool, Submission, Task};
 use crate::practice::{Attempt, Exercise, Reply};
 use ringscope_engine::base::{Digest, Result};
 
@@ -64,11 +64,17 @@ impl Assignment {
     }
 }
 
+/// A try with the points that it earns.
+#[derive(Clone)]
+pub struct MarkedTry {
+    pub attempt: Attempt,
+    pub points: usize,
+}
+
 /// The tries of a student at one task, after marking.
 #[derive(Clone, Default)]
 pub struct Record {
-    /// Each marked attempt with its points.
-    pub attempts: Vec<(Attempt, usize)>,
+    pub attempts: Vec<MarkedTry>,
     /// The number of tries that were made, and of those that count at most.
     pub used: usize,
     pub allowed: usize,
@@ -81,7 +87,7 @@ pub struct Record {
 impl Record {
     /// The points of the best try that can be checked.
     pub fn earned(&self) -> usize {
-        self.attempts.iter().map(|it| it.1).max().unwrap_or(0)
+        self.attempts.iter().map(|it| it.points).max().unwrap_or(0)
     }
 
     pub(super) fn marks(&self, pool: &Pool) -> Marks {
@@ -92,14 +98,13 @@ impl Record {
             () if self.used < self.allowed => Mark::Missing,
             () => Mark::Wrong,
         };
-        (0..pool.points).map(|at| (Point::Share, mark(at))).collect()
+        (0..pool.points).map(|at| MarkedPoint { point: Point::Share, mark: mark(at) }).collect()
     }
 }
 
 /// A stored try, after its check.
 pub(super) enum Checked {
-    /// With the points that it earns.
-    Marked(Attempt, usize),
+    Marked(MarkedTry),
     Omitted,
     /// It was made under another name, or for another line.
     Foreign,
@@ -149,7 +154,7 @@ impl Examiner {
         } else if made.digest == digest(student, &exercise) {
             let attempt = Attempt::marked(exercise, &made.replies);
             let points = pool.points_for(attempt.score());
-            Checked::Marked(attempt, points)
+            Checked::Marked(MarkedTry { attempt, points })
         } else {
             Checked::Foreign
         })
@@ -169,7 +174,7 @@ impl Examiner {
                 break;
             }
             match self.check((task, pool), &student, made, record.used)? {
-                Checked::Marked(attempt, points) => record.attempts.push((attempt, points)),
+                Checked::Marked(marked) => record.attempts.push(marked),
                 Checked::Omitted => record.omitted = record.omitted.max(made.points),
                 Checked::Foreign => {
                     record.has_foreign = true;

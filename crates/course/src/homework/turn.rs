@@ -55,7 +55,7 @@ impl Student {
                     "Your answers are only in the browser in which you gave them."
                 ))
             };
-            record.attempts.pop().ok_or_else(elsewhere)?.0
+            record.attempts.pop().ok_or_else(elsewhere)?.attempt
         };
         let tries = [record.used + usize::from(has_next), record.allowed];
         Ok(Turn { task: at, attempt, tries, can_repeat: false, news: None, draw })
@@ -114,6 +114,8 @@ impl Student {
     }
 
     fn is_open(&self, task: usize) -> bool {
-        self.tasks.get(task).is_some_and(|(_, marks)| marks.iter().any(|it| it.1 == Mark::Missing))
+        self.tasks
+            .get(task)
+            .is_some_and(|task| task.marks.iter().any(|it| it.mark == Mark::Missing))
     }
 }

@@ -3,8 +3,7 @@
 use std::rc::Rc;
 
 use super::exercise::Shown;
-use super::{Exercise, Input, Mistake, Part, Reply, Step, Target, clock};
-use ringscope_page::drawing::picture::{Area, Picture};
+use super::{Exercise, Illustration, Input, Mistake, Part, Reply, Step, Target, clock};
 use ringscope_page::text;
 
 /// The most characters of a typed reply.
@@ -75,8 +74,8 @@ impl Attempt {
             (Move::Click(Target::Option(label)), None) => self.pick(&label),
             (Move::Choose(part, option), None) => self.choose(part, option),
             (Move::Remove(part, place), None) => {
-                let kept = (0..).zip(self.replies[part].chosen()).filter(|it| it.0 != place);
-                let kept = Vec::from_iter(kept.map(|it| *it.1));
+                let kept = (0..).zip(self.replies[part].chosen()).filter(|(at, _)| *at != place);
+                let kept = Vec::from_iter(kept.map(|(_, option)| *option));
                 self.replies[part] =
                     if kept.is_empty() { Reply::Missing } else { Reply::Chosen(kept) };
                 self.part = part;
@@ -197,9 +196,10 @@ impl Attempt {
 
     /// Says how the current part is answered, if that is not obvious.
     pub fn instruction(&self) -> Option<String> {
-        let (part, targets) = (&self.exercise.parts[self.part], self.picture([600.0, 400.0]).1);
+        let part = &self.exercise.parts[self.part];
+        let hotspots = self.illustration([600.0, 400.0]).hotspots;
         let is_in_picture =
-            |label: &String| targets.iter().any(|it| it.1 == Target::Option(label.clone()));
+            |label: &String| hotspots.iter().any(|it| it.target == Target::Option(label.clone()));
         match &part.input {
             Input::Choice(choice) if choice.options.iter().any(is_in_picture) => {
                 Some(text!("{name}: click in the picture, or on a button.", name = part.name()))
@@ -235,11 +235,10 @@ impl Attempt {
             .then(|| self.exercise.mistake(self.part, reply).map_or_else(right, |it| it.sentence))
     }
 
-    /// Draws the picture, and returns what can be clicked in it.
-    pub fn picture(&self, size: [f64; 2]) -> (Picture, Vec<(Area, Target)>) {
+    pub fn illustration(&self, size: [f64; 2]) -> Illustration {
         let shown = Shown { step: self.shown_step(), part: self.part, replies: &self.replies };
-        let (picture, mut targets) = self.exercise.picture(size, &shown);
-        targets.retain(|it| self.step.is_none() || matches!(it.1, Target::Part(_)));
-        (picture, targets)
+        let mut drawn = self.exercise.illustration(size, &shown);
+        drawn.hotspots.retain(|it| self.step.is_none() || matches!(it.target, Target::Part(_)));
+        drawn
     }
 }

@@ -44,7 +44,7 @@ pub(super) trait Problem {
     }
 
     /// A question with one part to ask instead, where only one reply can be right. None if the parts will do.
-    fn yes_or_no(&self) -> Option<(String, Part)> {
+    fn yes_or_no(&self) -> Option<YesOrNo> {
         None
     }
 
@@ -55,7 +55,7 @@ pub(super) trait Problem {
     fn solution(&self) -> Vec<Step>;
 
     /// Draws the picture in the sheet's size, or as much higher as it needs. Returns what can be clicked.
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)>;
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot>;
 
     /// The commands that let a cluster do the same. Empty if it cannot.
     fn commands(&self) -> Vec<String> {
@@ -96,6 +96,34 @@ pub enum Target {
     Part(usize),
     /// The label of an option.
     Option(String),
+}
+
+/// An area of a picture that can be clicked.
+pub struct Hotspot {
+    pub area: Area,
+    pub target: Target,
+}
+
+/// The picture of an exercise, and what can be clicked in it.
+pub struct Illustration {
+    pub picture: Picture,
+    pub hotspots: Vec<Hotspot>,
+}
+
+/// A question with one part.
+pub struct YesOrNo {
+    pub question: String,
+    pub part: Part,
+}
+
+/// Exercises of one kind, level and size take about the same work.
+#[derive(PartialEq, Eq)]
+pub struct Size {
+    facts: usize,
+    parts: usize,
+    replicas: String,
+    has_joining_node: bool,
+    has_zones: bool,
 }
 
 /// Two exercises with the same look are equal for a student.
@@ -180,11 +208,14 @@ impl Exercise {
         self.problem.facts()
     }
 
-    /// Exercises of one kind, level and size take about the same work. The size has the numbers of given
-    /// facts and of parts, the number of replicas, and whether a node joins and zones matter.
-    pub fn size(&self) -> (usize, usize, String, [bool; 2]) {
-        let has = [self.line.get("change").starts_with("add"), !self.line.lacks("zones")];
-        (self.facts().rows.len(), self.parts.len(), self.line.get("n").to_owned(), has)
+    pub fn size(&self) -> Size {
+        Size {
+            facts: self.facts().rows.len(),
+            parts: self.parts.len(),
+            replicas: self.line.get("n").to_owned(),
+            has_joining_node: self.line.get("change").starts_with("add"),
+            has_zones: !self.line.lacks("zones"),
+        }
     }
 
     /// A digest of all that a student sees before the answer, in the current language. Different lines can
@@ -218,7 +249,7 @@ impl Exercise {
     }
 
     /// A question with one part for a form that accepts only the key, if the exercise has other right answers.
-    pub fn yes_or_no(&self) -> Option<(String, Part)> {
+    pub fn yes_or_no(&self) -> Option<YesOrNo> {
         self.problem.yes_or_no()
     }
 
@@ -226,7 +257,7 @@ impl Exercise {
     pub fn still(&self, size: [f64; 2], step: Option<&Step>) -> Picture {
         let (part, replies) =
             (step.map_or(usize::MAX, |it| it.part), &vec![Reply::Missing; self.parts.len()]);
-        self.picture(size, &Shown { step, part, replies }).0
+        self.illustration(size, &Shown { step, part, replies }).picture
     }
 
     /// The button that lets a cluster do the same, if one can.
@@ -236,10 +267,10 @@ impl Exercise {
         (!commands.is_empty()).then_some(Offer { title, commands })
     }
 
-    pub(super) fn picture(&self, size: [f64; 2], shown: &Shown) -> (Picture, Vec<(Area, Target)>) {
+    pub(super) fn illustration(&self, size: [f64; 2], shown: &Shown) -> Illustration {
         let mut sheet = Sheet::new(size, &[]);
-        let targets = self.problem.draw(&mut sheet, shown);
-        (sheet.finish("", ""), targets)
+        let hotspots = self.problem.draw(&mut sheet, shown);
+        Illustration { picture: sheet.finish("", ""), hotspots }
     }
 }
 

@@ -28,6 +28,12 @@ impl Field {
     }
 }
 
+/// A named part of a value, such as `P:>a,.`.
+pub(super) struct Entry {
+    pub name: String,
+    pub text: String,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
     pub kind: Kind,
@@ -74,7 +80,7 @@ impl Line {
         let given: Vec<(String, String)> =
             arguments.iter().map(named).collect::<Option<_>>().ok_or_else(unreadable)?;
         for (at, (name, value)) in given.iter().enumerate() {
-            if given[..at].iter().any(|it| it.0 == *name) {
+            if given[..at].iter().any(|(earlier, _)| earlier == name) {
                 return Err(Error::invalid(text!("{name} is given twice", name)));
             }
             line.read(name, value)?;
@@ -155,8 +161,8 @@ impl Line {
         self.get(name).split([' ', ',', ';']).filter(|it| !it.is_empty()).collect()
     }
 
-    /// Returns the entries of a value such as `P:>a,. Q: <a, .`, each as its name and the rest.
-    pub(super) fn entries(&self, name: &str) -> Result<Vec<(String, String)>> {
+    /// Returns the entries of a value such as `P:>a,. Q: <a, .`.
+    pub(super) fn entries(&self, name: &str) -> Result<Vec<Entry>> {
         let mut entries: Vec<String> = Vec::new();
         for word in self.get(name).replace(" :", ":").split([' ', ';']) {
             match entries.last_mut() {
@@ -165,9 +171,10 @@ impl Line {
             }
         }
         let split = |entry: &str| match entry.split_once(':') {
-            Some((first, rest)) => {
-                Ok((checked_name(first.trim())?.to_owned(), rest.trim().to_owned()))
-            }
+            Some((first, rest)) => Ok(Entry {
+                name: checked_name(first.trim())?.to_owned(),
+                text: rest.trim().to_owned(),
+            }),
             None => Err(self.unreadable(name, entry)),
         };
         entries
@@ -199,7 +206,7 @@ impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.kind.name())?;
         for (field, value) in
-            self.kind.fields().iter().zip(&self.values).filter(|it| !it.1.is_empty())
+            self.kind.fields().iter().zip(&self.values).filter(|(_, value)| !value.is_empty())
         {
             write!(f, " {}={}", field.name, quoted(value))?;
         }
@@ -212,8 +219,9 @@ impl fmt::Display for Line {
 /// brackets, and in a clock with names, such as `a: Sx:1, Sy:2`.
 fn continues(entry: &str, word: &str) -> bool {
     let count = |signs: &str| entry.chars().filter(|it| signs.contains(*it)).count();
-    let is_counter =
-        word.split_once(':').is_some_and(|it| it.1.trim_end_matches(',').parse::<u32>().is_ok());
+    let is_counter = word
+        .split_once(':')
+        .is_some_and(|(_, count)| count.trim_end_matches(',').parse::<u32>().is_ok());
     !word.contains(':')
         || entry.ends_with(':')
         || count("[({") > count("])}")

@@ -37,7 +37,7 @@ mod tests;
 pub use answer::{Choice, Input, Part, Reply};
 pub use attempt::{Attempt, Move};
 pub(crate) use exercise::MOST_DRAWS;
-pub use exercise::{Exercise, Look, Step, Target};
+pub use exercise::{Exercise, Hotspot, Illustration, Look, Size, Step, Target, YesOrNo};
 pub use kinds::Kind;
 pub use line::{Field, LEVELS, Line};
 pub use mistake::{Diagnosis, Mistake};

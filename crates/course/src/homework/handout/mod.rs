@@ -21,15 +21,21 @@ const SIZE: [f64; 2] = [370.0, 300.0];
 struct Variant {
     /// A letter, or a number if the letters are too few.
     name: String,
-    /// Each exercise with its points.
-    exercises: Vec<(Exercise, usize)>,
+    exercises: Vec<Weighted>,
+}
+
+struct Weighted {
+    exercise: Exercise,
+    worth: usize,
 }
 
 fn variants(stock: &Stock, count: usize) -> Result<Vec<Variant>> {
     check_count(count, stock.shelves.len())?;
     let variant = |at: usize| {
         let entries = stock.variant(at).into_iter().zip(&stock.shelves);
-        let exercises = entries.map(|(entry, shelf)| Ok((entry.exercise()?, shelf.pool.points)));
+        let exercises = entries.map(|(entry, shelf)| {
+            Ok(Weighted { exercise: entry.exercise()?, worth: shelf.pool.points })
+        });
         let letter = ('A'..='Z').nth(at).filter(|_| count <= 26);
         let name = letter.map_or((at + 1).to_string(), String::from);
         Ok(Variant { name, exercises: exercises.collect::<Result<_>>()? })
@@ -56,7 +62,7 @@ fn written(element: &Element, colours: Colours) -> String {
 pub fn pictures(stock: &Stock, count: usize) -> Result<Vec<u8>> {
     let mut files = Vec::new();
     for Variant { name, exercises } in variants(stock, count)? {
-        for (number, (exercise, _)) in (1..).zip(&exercises) {
+        for (number, Weighted { exercise, .. }) in (1..).zip(&exercises) {
             let file = written(&drawing(exercise, None), &palette::in_black);
             files.push((format!("{name}-{number}.svg"), file));
         }

@@ -11,7 +11,7 @@ use quick_xml::Writer;
 use quick_xml::events::{BytesDecl, BytesText, Event};
 
 use super::{BankSize, SIZE, Stock, check_count, drawing, written};
-use crate::practice::{Choice, Exercise, Input, Part, Reply};
+use crate::practice::{Choice, Exercise, Input, Part, Reply, YesOrNo};
 use ringscope_engine::base::{Error, Result, joined};
 use ringscope_page::drawing::element::Element;
 use ringscope_page::drawing::palette;
@@ -115,7 +115,7 @@ fn html(text: &str) -> String {
 /// Returns the question with its gaps. Weights are whole numbers, and all parts weigh the same.
 fn posed(exercise: &Exercise) -> String {
     let (question, parts) = match exercise.yes_or_no() {
-        Some((question, part)) => {
+        Some(YesOrNo { question, part }) => {
             (question, vec![(part.name(), gaps(&part, &|it| *it == part.key))])
         }
         None => {
@@ -125,7 +125,7 @@ fn posed(exercise: &Exercise) -> String {
             (exercise.question(), exercise.parts.iter().enumerate().map(part).collect())
         }
     };
-    let divides = |weight: &usize| parts.iter().all(|it| weight.is_multiple_of(it.1.len()));
+    let divides = |weight: &usize| parts.iter().all(|(_, gaps)| weight.is_multiple_of(gaps.len()));
     let weight = (1..).find(divides).expect("the product of all counts would do");
     let row = |(name, gaps): &(String, Vec<String>)| {
         let gaps = joined(gaps.iter().map(|it| format!("{{{}:{it}}}", weight / gaps.len())), " ");

@@ -1,6 +1,6 @@
 //! An exam as one HTML file for printing: the questions of all variants, and then their answers.
 
-use super::{Stock, Variant, drawing, variants, written};
+use super::{Stock, Variant, Weighted, drawing, variants, written};
 use crate::practice::{Choice, Exercise, Input, Part, Reply};
 use ringscope_engine::base::{Result, joined};
 use ringscope_page::drawing::element::Element;
@@ -45,7 +45,7 @@ fn points(count: usize) -> String {
 
 /// It is a table, because browsers repeat the head of a table on each of its pages.
 fn sheet(heading: &str, Variant { exercises, .. }: &Variant, has_answers: bool) -> Element {
-    let total = points(exercises.iter().map(|it| it.1).sum());
+    let total = points(exercises.iter().map(|it| it.worth).sum());
     let beside = match has_answers {
         true => tag("span", text!("The cells of a table earn equal shares.")),
         false => tag("span", text!("Name:")).class("name"),
@@ -57,7 +57,7 @@ fn sheet(heading: &str, Variant { exercises, .. }: &Variant, has_answers: bool) 
     sheet.class(if has_answers { "sheet answers" } else { "sheet" }).set("role", "presentation")
 }
 
-fn section(number: usize, (exercise, worth): &(Exercise, usize), has_answers: bool) -> Element {
+fn section(number: usize, Weighted { exercise, worth }: &Weighted, has_answers: bool) -> Element {
     let question = [
         tag("b", &format!("{number}.")),
         tag("span", &exercise.question()),

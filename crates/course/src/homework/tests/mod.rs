@@ -95,7 +95,7 @@ fn every_bundled_task_can_earn_all_its_points() {
     let submission = solved(&assignment, "Ada");
     let mut book = Gradebook::new(assignment.clone());
     // The judge needs Node: tests/e2e/attack.test.mjs shows that the solutions pass.
-    while let Some((_, job)) = book.attacks.due(&assignment, &submission) {
+    while let Some(DueAttack { job, .. }) = book.attacks.due(&assignment, &submission) {
         book.attacks.record(&job, &ringscope_judge::Verdict::Passed { runs: 1 });
     }
     Submission::all_in(&submission.to_text()).into_iter().for_each(|it| book.add("ada", it));
@@ -172,7 +172,7 @@ fn a_damaged_file_is_named_and_the_others_count() {
     let causes = ["damaged", "damaged", "Day <3>", "newer version", "not a submission"];
     assert_eq!(book.refused.len(), causes.len());
     assert!(
-        book.refused.iter().zip(causes).all(|((_, why), cause)| why.contains(cause)),
+        book.refused.iter().zip(causes).all(|(refusal, cause)| refusal.why.contains(cause)),
         "{:?}",
         book.refused
     );

@@ -5,11 +5,11 @@ use serde_json::{Map, Value, json};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::{check_count, check_distinct, checked_name, place_of};
-use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step, Target};
 use ringscope_engine::base::{Result, joined, quoted};
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::drawing::picture::{
-    Anchor, Area, Facts, Ink, Shape, Sheet, around, band, pill_width,
+    Anchor, Facts, Ink, Shape, Sheet, around, band, pill_width,
 };
 use ringscope_page::{later, text};
 
@@ -47,8 +47,14 @@ struct Source {
     keys: Vec<String>,
 }
 
-/// Attributes, each with its comparison.
-struct Search(Vec<(String, &'static str)>);
+struct Search {
+    conditions: Vec<Condition>,
+}
+
+struct Condition {
+    attribute: String,
+    sign: &'static str,
+}
 
 #[derive(Clone, Copy, PartialEq)]
 enum Operation {
@@ -66,7 +72,8 @@ struct Access {
 
 fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
     let [partition, sort, first, second, plain] = dice.pick(&SUBJECTS);
-    let searched = searches_of(line)?.into_iter().flat_map(|it| it.0).map(|it| it.0);
+    let searched =
+        searches_of(line)?.into_iter().flat_map(|it| it.conditions).map(|it| it.attribute);
     let searched = Vec::from_iter(searched.take(2));
     line.fill(
         "key",
@@ -112,10 +119,10 @@ fn attributes(text: &str) -> Result<Vec<String>> {
 fn sources_of(line: &Line) -> Result<Vec<Source>> {
     let indexes = line.entries("indexes")?;
     check_count(indexes.len(), 0..=3, text!("indexes"))?;
-    check_distinct(indexes.iter().map(|it| &*it.0))?;
+    check_distinct(indexes.iter().map(|it| &*it.name))?;
     let all = [(None, line.get("key").to_owned())]
         .into_iter()
-        .chain(indexes.into_iter().map(|it| (Some(it.0), it.1)));
+        .chain(indexes.into_iter().map(|it| (Some(it.name), it.text)));
     all.map(|(name, keys)| Ok(Source { name, keys: attributes(&keys)? })).collect()
 }
 
@@ -123,12 +130,12 @@ fn searches_of(line: &Line) -> Result<Vec<Search>> {
     let condition = |text: &str| {
         let found = SIGNS.into_iter().find_map(|sign| Some((text.strip_suffix(sign)?, sign)));
         let (name, sign) = found.ok_or_else(|| line.unreadable("finds", text))?;
-        Ok((checked_name(name)?.to_owned(), sign))
+        Ok(Condition { attribute: checked_name(name)?.to_owned(), sign })
     };
     let search = |text: &str| {
         let conditions = text.split(',').map(condition).collect::<Result<Vec<_>>>()?;
         check_count(conditions.len(), 1..=3, text!("conditions in a search"))?;
-        check_distinct(conditions.iter().map(|it| &*it.0)).map(|()| Search(conditions))
+        check_distinct(conditions.iter().map(|it| &*it.attribute)).map(|()| Search { conditions })
     };
     let text = [", ", " ,", " =", " <", " >"]
         .into_iter()
@@ -144,11 +151,19 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
 
 impl Search {
     fn sign(&self, attribute: &str) -> Option<&'static str> {
-        self.0.iter().find(|it| it.0.eq_ignore_ascii_case(attribute)).map(|it| it.1)
+        self.conditions
+            .iter()
+            .find(|it| it.attribute.eq_ignore_ascii_case(attribute))
+            .map(|it| it.sign)
     }
 
     fn label(&self) -> String {
-        joined(self.0.iter().map(|(name, sign)| format!("{name}\u{a0}{sign}\u{a0}…")), ", ")
+        joined(
+            self.conditions
+                .iter()
+                .map(|Condition { attribute, sign }| format!("{attribute}\u{a0}{sign}\u{a0}…")),
+            ", ",
+        )
     }
 }
 
@@ -219,12 +234,7 @@ impl Access {
         }
     }
 
-    fn card(
-        &self,
-        sheet: &mut Sheet,
-        at: usize,
-        chosen: Option<(Operation, Ink)>,
-    ) -> Vec<(Area, Target)> {
+    fn card(&self, sheet: &mut Sheet, at: usize, chosen: Option<(Operation, Ink)>) -> Vec<Hotspot> {
         let (source, width) = (&self.sources[at], CARD[0].min(sheet.width - 2.0));
         let (left, y) = ((sheet.width - width) / 2.0, sheet.row(CARD[1] + 8.0));
         let own = if at == 0 {
@@ -253,13 +263,13 @@ impl Access {
         let pill = |operation: Operation| {
             let (text, ink) = (
                 self.name(operation),
-                chosen.filter(|it| it.0 == operation).map_or(Ink::Strong, |it| it.1),
+                chosen.filter(|(own, _)| *own == operation).map_or(Ink::Strong, |(_, ink)| ink),
             );
             let width = pill_width(&text) + 6.0;
             let at = Point::new(right - width / 2.0, y - 17.0);
             right -= width;
             sheet.add(Shape::Pill { at, text: text.clone(), ink });
-            (around(at, width, 28.0), Target::Option(text))
+            Hotspot { area: around(at, width, 28.0), target: Target::Option(text) }
         };
         own.into_iter().rev().map(pill).collect()
     }
@@ -267,11 +277,11 @@ impl Access {
     fn command(&self, search: &Search) -> String {
         let conditions = |is_wanted: &dyn Fn(&str) -> bool| {
             joined(
-                search
-                    .0
-                    .iter()
-                    .filter(|it| is_wanted(&it.0))
-                    .map(|(name, sign)| format!(r#"{name} {sign} "{name}-2""#)),
+                search.conditions.iter().filter(|it| is_wanted(&it.attribute)).map(
+                    |Condition { attribute, sign }| {
+                        format!(r#"{attribute} {sign} "{attribute}-2""#)
+                    },
+                ),
                 " AND ",
             )
         };
@@ -376,7 +386,7 @@ impl Problem for Access {
             .collect()
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         let chosen = self.searches.get(shown.part).and_then(|search| {
             let y = sheet.row(26.0);
             sheet.centred(sheet.width / 2.0, y, &search.label(), Ink::Accent);
@@ -392,7 +402,7 @@ impl Problem for Access {
     }
 
     fn commands(&self) -> Vec<String> {
-        let searched = self.searches.iter().flat_map(|it| &it.0).map(|it| &it.0);
+        let searched = self.searches.iter().flat_map(|it| &it.conditions).map(|it| &it.attribute);
         let mut names: Vec<&String> = Vec::new();
         for name in self.sources.iter().flat_map(|it| &it.keys).chain(searched) {
             names.extend((!names.contains(&name)).then_some(name));

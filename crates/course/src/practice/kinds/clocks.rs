@@ -5,8 +5,8 @@ use serde_json::{Map, Value, json};
 use super::lineage::{Lineage, MOST_NODES, MOST_VERSIONS, Version};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
-use crate::practice::line::{check_count, check_distinct, checked_name, place_of};
-use crate::practice::{Diagnosis, Field, Line, Part, Reply, Step, Target, clock};
+use crate::practice::line::{Entry, check_count, check_distinct, checked_name, place_of};
+use crate::practice::{Diagnosis, Field, Hotspot, Line, Part, Reply, Step, Target, clock};
 use ringscope_engine::base::{Error, Result, joined};
 use ringscope_page::drawing::picture::{Area, Facts, Ink, Sheet};
 use ringscope_page::text::counts;
@@ -47,9 +47,11 @@ fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
 fn read(line: &Line) -> Result<Box<dyn Problem>> {
     let entries = line.entries("writes")?;
     check_count(entries.len(), 1..=MOST_VERSIONS, text!("versions"))?;
-    check_distinct(entries.iter().map(|it| &*it.0))?;
+    check_distinct(entries.iter().map(|it| &*it.name))?;
     let writes = Vec::from_iter(
-        entries.iter().map(|(name, rest)| (name, rest.split_once('<').unwrap_or((rest, "")))),
+        entries
+            .iter()
+            .map(|Entry { name, text }| (name, text.split_once('<').unwrap_or((text, "")))),
     );
     let mut nodes: Vec<String> = Vec::new();
     for (_, (node, _)) in &writes {
@@ -190,7 +192,7 @@ impl Problem for Clocks {
         steps.chain(self.0.siblings_step()).collect()
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         let areas = self.0.graph(sheet);
         let card = |(at, (version, area)): (usize, (&Version, Area))| {
             let (known, ink) = match shown.step {
@@ -207,7 +209,9 @@ impl Problem for Clocks {
                 true,
             );
             let chooses = shown.step.is_none() && shown.part == self.0.versions.len();
-            (area, if chooses { Target::Option(version.name.clone()) } else { Target::Part(at) })
+            let target =
+                if chooses { Target::Option(version.name.clone()) } else { Target::Part(at) };
+            Hotspot { area, target }
         };
         self.0.versions.iter().zip(areas).enumerate().map(card).collect()
     }

@@ -6,9 +6,9 @@ use super::on_ring::{self, Key, N, OnRing, POSITIONS, Shape, TOKENS, places};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown};
 use crate::practice::line::check_count;
-use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step};
 use ringscope_engine::base::{Error, NodeId, Result, joined};
-use ringscope_page::drawing::picture::{Area, Facts, Ink, Sheet};
+use ringscope_page::drawing::picture::{Facts, Ink, Sheet};
 use ringscope_page::{later, text};
 
 pub(in crate::practice) static RULES: Rules = Rules {
@@ -256,7 +256,7 @@ impl Problem for Hints {
             .collect()
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         let mut textbook = self.on.textbook(&self.key, shown);
         textbook.down.clone_from(&self.down);
         if let Some(step) = shown.step {

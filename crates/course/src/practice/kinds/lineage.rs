@@ -180,7 +180,8 @@ impl Lineage {
             return Vec::new();
         }
         let put = |it: &Version| {
-            let seen = (0..).map(NodeId).zip(self.merged(&it.parents)).filter(|it| it.1 > 0);
+            let seen =
+                (0..).map(NodeId).zip(self.merged(&it.parents)).filter(|(_, count)| *count > 0);
             let context = joined(seen.map(|(node, count)| format!("{node}1:{count}")), ",");
             let context = if context.is_empty() { "nothing" } else { &context };
             format!(

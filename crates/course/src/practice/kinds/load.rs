@@ -6,10 +6,10 @@ use super::on_ring::{self, N, OnRing, POSITIONS, Shape, TOKENS};
 use crate::practice::answer::decimal;
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown};
-use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step, Target};
 use ringscope_engine::base::{NodeId, Result, joined};
 use ringscope_engine::ring::Token;
-use ringscope_page::drawing::picture::{Area, Facts, Ink, Sheet};
+use ringscope_page::drawing::picture::{Facts, Ink, Sheet};
 use ringscope_page::text::counts;
 use ringscope_page::{later, text};
 
@@ -35,6 +35,13 @@ struct Load {
     on: OnRing,
     rate: u32,
     capacity: u32,
+}
+
+/// A token range, and its number of positions.
+struct TokenRange {
+    from: Token,
+    to: Token,
+    size: u32,
 }
 
 fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
@@ -72,11 +79,15 @@ impl Load {
         self.positions(self.on.lists.shares().all_of(node))
     }
 
-    /// The token ranges for which a node is a replica, each with its size.
-    fn ranges(&self, node: NodeId) -> Vec<([Token; 2], u32)> {
+    /// The token ranges for which a node is a replica.
+    fn ranges(&self, node: NodeId) -> Vec<TokenRange> {
         let ring = self.on.ring();
         let own = (0..ring.vnodes().len()).filter(|it| self.on.lists.of_range(*it).contains(&node));
-        own.map(|it| (ring.range(it).into(), self.positions(ring.width(it)))).collect()
+        let range = |at| {
+            let (from, to) = ring.range(at);
+            TokenRange { from, to, size: self.positions(ring.width(at)) }
+        };
+        own.map(range).collect()
     }
 
     /// The operations a second for so many positions.
@@ -97,11 +108,11 @@ impl Load {
     fn steps_of(&self, node: NodeId) -> Vec<String> {
         let (ranges, held, all, rate) =
             (self.ranges(node), self.held(node), self.on.positions.count(), self.rate);
-        let ends = counts::list(&Vec::from_iter(ranges.iter().map(|it| it.0[1].to_string())));
+        let ends = counts::list(&Vec::from_iter(ranges.iter().map(|it| it.to.to_string())));
         let (sizes, node) =
-            (joined(ranges.iter().map(|it| it.1), " + "), self.on.names().node(node));
+            (joined(ranges.iter().map(|it| it.size), " + "), self.on.names().node(node));
         let first = match ranges[..] {
-            [([from, to], _)] => text!(
+            [TokenRange { from, to, .. }] => text!(
                 "{node} stores the range after {from} and up to {to}. It has {held} positions.",
                 node,
                 from,
@@ -116,15 +127,16 @@ impl Load {
                 held
             ),
         };
-        let past_zero = ranges.iter().find(|it| it.0[0] > it.0[1]).map(|([from, to], size)| {
-            text!(
-                "The range that passes 0 has {all} − {from} + {to} = {size}.",
-                all,
-                from,
-                to,
-                size
-            )
-        });
+        let past_zero =
+            ranges.iter().find(|it| it.from > it.to).map(|TokenRange { from, to, size }| {
+                text!(
+                    "The range that passes 0 has {all} − {from} + {to} = {size}.",
+                    all,
+                    from,
+                    to,
+                    size
+                )
+            });
         let (first, operations) =
             (joined([first].into_iter().chain(past_zero), " "), decimal(self.operations(held)));
         vec![
@@ -262,23 +274,24 @@ impl Problem for Load {
         steps
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         let mut textbook = self.on.textbook(&[], shown);
         if let Some(step) = shown.step {
             let node = self.nodes().get(step.part).copied().unwrap_or(self.busiest());
             let middle =
-                |[from, to]: [Token; 2]| from.turn() + Token(from.distance_to(to)).turn() / 2.0;
+                |it: &TokenRange| it.from.turn() + Token(it.from.distance_to(it.to)).turn() / 2.0;
             (textbook.is_coloured, textbook.newcomer) = (false, Some(node));
-            textbook.lit = self.ranges(node).into_iter().map(|it| (it.0, node)).collect();
+            textbook.lit =
+                self.ranges(node).into_iter().map(|it| ([it.from, it.to], node)).collect();
             textbook.marks = self
                 .ranges(node)
                 .into_iter()
-                .map(|it| (middle(it.0), it.1.to_string(), Ink::Accent))
+                .map(|it| (middle(&it), it.size.to_string(), Ink::Accent))
                 .collect();
         }
-        let part = |(area, target)| match target {
+        let part = |Hotspot { area, target }| match target {
             Target::Option(name) => {
-                Some((area, Target::Part(self.on.names().find(&name)?.index())))
+                Some(Hotspot { area, target: Target::Part(self.on.names().find(&name)?.index()) })
             }
             Target::Part(_) => None,
         };

@@ -11,9 +11,9 @@ use super::stage::WITHOUT_REPAIR;
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::checked_name;
-use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step, Target};
 use ringscope_engine::base::{Error, Result, joined};
-use ringscope_page::drawing::picture::{Area, Facts, Ink, Sheet};
+use ringscope_page::drawing::picture::{Facts, Ink, Sheet};
 use ringscope_page::drawing::tree::Branch;
 use ringscope_page::text::counts;
 use ringscope_page::{later, text};
@@ -218,11 +218,13 @@ impl Problem for Merkle {
         [descent, Step::all(SENDS, text!("Leaves that are sent"), vec![sent])].concat()
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         let places = self.branch(1, shown).draw(sheet, &["A", "B"]);
         let leaves =
             places.into_iter().filter_map(|it| Some((it.item?, it.number + 1 - self.leaves.len())));
-        leaves.map(|(area, number)| (area, Target::Option(number.to_string()))).collect()
+        leaves
+            .map(|(area, number)| Hotspot { area, target: Target::Option(number.to_string()) })
+            .collect()
     }
 
     fn commands(&self) -> Vec<String> {

@@ -9,10 +9,10 @@ use super::replicas::marks;
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown};
 use crate::practice::line::{check_count, checked_name, whole};
-use crate::practice::{Choice, Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
+use crate::practice::{Choice, Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step};
 use ringscope_engine::base::{Error, NodeId, Result, joined, quoted};
 use ringscope_engine::ring::{PreferenceLists, Ring, Vnode, Zone};
-use ringscope_page::drawing::picture::{Area, Facts, Ink, Sheet};
+use ringscope_page::drawing::picture::{Facts, Ink, Sheet};
 use ringscope_page::given_ring::{RingNames, is_word_for_node};
 use ringscope_page::text::counts;
 use ringscope_page::{later, text};
@@ -294,7 +294,7 @@ impl Problem for Moves {
         self.keys.iter().enumerate().flat_map(steps).collect()
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         let (mut textbook, Change { node, names, after, .. }) =
             (self.on.textbook(&self.keys, shown), &self.change);
         let is_before = shown.step.is_some_and(|it| it.stage == 0);

@@ -3,11 +3,11 @@
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Shown, table};
 use crate::practice::line::check_count;
-use crate::practice::{Field, Line, Target};
+use crate::practice::{Field, Hotspot, Line, Target};
 use ringscope_engine::base::{Error, NodeId, Result, joined};
 use ringscope_engine::ring::{Positions, PreferenceLists, Ring, Token, Vnode};
 use ringscope_page::drawing::geometry::{Point, Rect};
-use ringscope_page::drawing::picture::{Area, Facts, Ink, Sheet};
+use ringscope_page::drawing::picture::{Facts, Ink, Sheet};
 use ringscope_page::given_ring::keys::{self, placed_keys_in, position_of, positions_in};
 use ringscope_page::given_ring::{Nodes, RingNames};
 use ringscope_page::ring::textbook::{Dot, Textbook};
@@ -48,13 +48,12 @@ impl OnRing {
 
     pub fn keys(&self, text: &str) -> Result<Vec<Key>> {
         let key = |key: keys::Key| {
-            let position = position_of(&key, self.positions).ok_or_else(|| {
-                Error::invalid(text!(
-                    "The key {name} needs a position, as in {name}:17",
-                    name = key.0
-                ))
+            let position = position_of(&key, self.positions);
+            let (name, _) = key;
+            let position = position.ok_or_else(|| {
+                Error::invalid(text!("The key {name} needs a position, as in {name}:17", name))
             })?;
-            Ok(Key { name: key.0, position, token: self.positions.wrapping_token(position) })
+            Ok(Key { name, position, token: self.positions.wrapping_token(position) })
         };
         let keys = placed_keys_in(text, self.positions)?;
         check_count(keys.len(), 1..=MOST_KEYS, text!("keys"))?;
@@ -110,7 +109,7 @@ impl OnRing {
         rows.sort();
         table(
             &[text!("Position"), text!("On the ring")],
-            rows.into_iter().map(|it| vec![it.0.to_string(), it.1]),
+            rows.into_iter().map(|(position, words)| vec![position.to_string(), words]),
         )
     }
 
@@ -129,7 +128,7 @@ impl OnRing {
             keys: keys
                 .iter()
                 .enumerate()
-                .filter(|it| shown.step.is_none() || is_current(it.0))
+                .filter(|(at, _)| shown.step.is_none() || is_current(*at))
                 .map(dot)
                 .collect(),
             ..Textbook::plain(self.ring(), self.positions, self.names())
@@ -173,13 +172,19 @@ pub fn places(nodes: &[NodeId]) -> Vec<usize> {
 }
 
 /// Draws a ring. A click chooses a node, or the part of a key if the picture has several.
-pub fn draw(textbook: &Textbook, sheet: &mut Sheet) -> Vec<(Area, Target)> {
+pub fn draw(textbook: &Textbook, sheet: &mut Sheet) -> Vec<Hotspot> {
     let size = [sheet.width, sheet.height.max(HEIGHTS[usize::from(textbook.has_zones)])];
     let centre = Point::new(size[0] / 2.0, sheet.row(size[1]));
     let places = textbook.draw(sheet, Rect { centre, size });
-    let nodes =
-        places.nodes.iter().map(|(node, area)| (*area, Target::Option(textbook.names.node(*node))));
-    let keys = places.keys.iter().zip(0..).map(|(area, part)| (*area, Target::Part(part)));
+    let nodes = places.nodes.iter().map(|(node, area)| Hotspot {
+        area: *area,
+        target: Target::Option(textbook.names.node(*node)),
+    });
+    let keys = places
+        .keys
+        .iter()
+        .zip(0..)
+        .map(|(area, part)| Hotspot { area: *area, target: Target::Part(part) });
     nodes.chain(keys.filter(|_| places.keys.len() > 1)).collect()
 }
 
@@ -234,7 +239,8 @@ pub fn fill_ring(line: &mut Line, dice: &mut Dice, shape: Shape) -> Result<()> {
         let step = if shape.is_round && count >= 100 { 5 } else { 1 };
         let tokens = Vec::from_iter(owners.iter().zip(spread(dice, owners.len(), count / step)));
         let written = |node: usize| {
-            let own = tokens.iter().filter(|it| *it.0 == node).map(|it| it.1 * step);
+            let own =
+                tokens.iter().filter(|(owner, _)| **owner == node).map(|(_, place)| place * step);
             format!("{}:{}", given.names.node(NodeId(node as u16)), joined(own, ","))
         };
         line.set("tokens", &joined((0..nodes).map(written), " "));
@@ -279,8 +285,9 @@ pub fn fill_keys(
     more_tokens: &[u32],
 ) -> Result<()> {
     let ring = OnRing::read(line)?;
-    let tokens =
-        Vec::from_iter(ring.nodes.tokens.iter().map(|it| it.1).chain(more_tokens.iter().copied()));
+    let tokens = Vec::from_iter(
+        ring.nodes.tokens.iter().map(|(_, position)| *position).chain(more_tokens.iter().copied()),
+    );
     let positions = ring.positions.count();
     let is_far = |others: &[u32], key: u32, least: u32| {
         others

@@ -5,8 +5,8 @@ use serde_json::{Map, Value, json};
 use super::lineage::{Lineage, MOST_NODES, MOST_VERSIONS, Version};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
-use crate::practice::line::{check_count, check_distinct, place_of};
-use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target, clock};
+use crate::practice::line::{Entry, check_count, check_distinct, place_of};
+use crate::practice::{Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step, Target, clock};
 use ringscope_engine::base::{Error, NodeId, Result, joined};
 use ringscope_page::drawing::geometry::{CENTRE, Point, Rect, at_turn};
 use ringscope_page::drawing::picture::{Area, End, Facts, Ink, Sheet, width_of};
@@ -48,19 +48,22 @@ fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
 fn read(line: &Line) -> Result<Box<dyn Problem>> {
     let entries = named_clocks(line)?;
     check_count(entries.len(), 2..=MOST_VERSIONS, text!("versions"))?;
-    check_distinct(entries.iter().map(|it| &*it.0))?;
+    check_distinct(entries.iter().map(|it| &*it.name))?;
     let mut nodes: Vec<String> = Vec::new();
-    for name in entries.iter().flat_map(|it| clock::names_in(&it.1)) {
+    for name in entries.iter().flat_map(|it| clock::names_in(&it.text)) {
         nodes.extend(place_of(&nodes, name).is_none().then(|| name.to_owned()));
     }
     nodes.sort();
     if nodes.is_empty() {
-        let count =
-            entries[0].1.split(|it: char| !it.is_ascii_digit()).filter(|it| !it.is_empty()).count();
+        let count = entries[0]
+            .text
+            .split(|it: char| !it.is_ascii_digit())
+            .filter(|it| !it.is_empty())
+            .count();
         nodes = (0..count).map(|it| NodeId(it as u16).to_string()).collect();
     }
     check_count(nodes.len(), 1..=MOST_NODES, text!("entries in a clock"))?;
-    let version = |(name, text): (String, String)| match clock::read(&text, &nodes)
+    let version = |Entry { name, text }| match clock::read(&text, &nodes)
         .filter(|it| it.iter().all(|it| *it < 1_000))
     {
         Some(clock) => Ok(Version { name, via: 0, parents: Vec::new(), clock }),
@@ -96,7 +99,7 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
 
 /// Returns each version's name with the text of its clock. In `1,0 0,1` or `[1, 0], [0, 1]`, the versions
 /// have no names, and get letters.
-fn named_clocks(line: &Line) -> Result<Vec<(String, String)>> {
+fn named_clocks(line: &Line) -> Result<Vec<Entry>> {
     let text = line.get("clocks");
     if text.contains(char::is_alphabetic) || text.contains(':') {
         return line.entries("clocks");
@@ -107,7 +110,7 @@ fn named_clocks(line: &Line) -> Result<Vec<(String, String)>> {
     };
     let clocks =
         clocks.into_iter().filter(|clock| clock.contains(|sign: char| sign.is_ascii_digit()));
-    Ok(('a'..).map(String::from).zip(clocks).collect())
+    Ok(('a'..).zip(clocks).map(|(name, text)| Entry { name: name.into(), text }).collect())
 }
 
 /// Returns an entry that the write of a version can have raised. Each other clock that is as high in this
@@ -276,7 +279,7 @@ impl Problem for Order {
         steps.chain(self.0.siblings_step()).collect()
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         let areas = if shown.step.is_some() {
             self.0.graph(sheet)
         } else {
@@ -286,14 +289,11 @@ impl Problem for Order {
             let lines =
                 [(&*version.name, Ink::Strong), (&clock::written(&version.clock), Ink::Strong)];
             sheet.card_of(area, &lines, self.0.ink(at, shown.part, shown.step.is_some()), true);
-            (
-                area,
-                if shown.step.is_some() || at == shown.part {
-                    Target::Part(at)
-                } else {
-                    Target::Option(version.name.clone())
-                },
-            )
+            let target = match shown.step.is_some() || at == shown.part {
+                true => Target::Part(at),
+                false => Target::Option(version.name.clone()),
+            };
+            Hotspot { area, target }
         };
         self.0.versions.iter().zip(areas).enumerate().map(card).collect()
     }

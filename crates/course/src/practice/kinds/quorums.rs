@@ -8,9 +8,9 @@ use super::on_ring::N;
 use super::stage::{self, Message, Replica, WITHOUT_REPAIR};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
-use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step};
 use ringscope_engine::base::{NodeId, Result, joined};
-use ringscope_page::drawing::picture::{Area, Facts, Ink, Sheet};
+use ringscope_page::drawing::picture::{Facts, Ink, Sheet};
 use ringscope_page::{later, text};
 
 pub(in crate::practice) static RULES: Rules = Rules {
@@ -97,22 +97,26 @@ impl Quorums {
     }
 
     /// The replica at a place, in a step of the solution. Writes begin at the left, and reads at the right.
-    fn replica(&self, at: u32, step: &Step) -> ([String; 2], Ink, bool, Option<Message>) {
+    fn replica(&self, at: u32, step: Option<&Step>) -> Replica {
         let &Self { n, r, w } = self;
-        let (value, ink) =
-            if at < w { (text!("new"), Ink::Good) } else { (text!("old"), Ink::Warn) };
-        let stored = |message| ([value.into(), String::new()], ink, true, message);
-        let reads = |r| stored((at >= n - r).then_some(Message::Response));
-        match (step.part, step.stage) {
-            (STALE, 0) => stored((at < w).then_some(Message::Write)),
+        let (name, lines) = (NodeId(at as u16).to_string(), Default::default());
+        let plain = Replica { name, lines, ink: Ink::Strong, is_up: true, message: None };
+        let Some(step) = step else { return plain };
+        let reads = |r| (at >= n - r).then_some(Message::Response);
+        let message = match (step.part, step.stage) {
+            (STALE, 0) => (at < w).then_some(Message::Write),
             (STALE, _) => reads(r),
             (LEAST_R, _) => reads(self.least_r()),
-            (READS, _) if at < r => {
-                (Default::default(), Ink::Strong, true, Some(Message::Response))
+            (READS, _) if at < r => return Replica { message: Some(Message::Response), ..plain },
+            (WRITES, _) if at < w => return Replica { message: Some(Message::Write), ..plain },
+            _ => {
+                let lines = ["✕".into(), String::new()];
+                return Replica { lines, ink: Ink::Plain, is_up: false, ..plain };
             }
-            (WRITES, _) if at < w => (Default::default(), Ink::Strong, true, Some(Message::Write)),
-            _ => (["✕".into(), String::new()], Ink::Plain, false, None),
-        }
+        };
+        let (value, ink) =
+            if at < w { (text!("new"), Ink::Good) } else { (text!("old"), Ink::Warn) };
+        Replica { lines: [value.into(), String::new()], ink, message, ..plain }
     }
 }
 
@@ -238,13 +242,8 @@ impl Problem for Quorums {
             .collect()
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
-        let replica = |at: u32| {
-            let (lines, ink, is_up, message) = shown
-                .step
-                .map_or((Default::default(), Ink::Strong, true, None), |it| self.replica(at, it));
-            Replica { name: NodeId(at as u16).to_string(), lines, ink, is_up, message }
-        };
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
+        let replica = |at| self.replica(at, shown.step);
         let (note, ink) = match shown.step.map(|it| (it.part, it.stage)) {
             None => (format!("R = {}, W = {}", self.r, self.w), Ink::Plain),
             Some((STALE, 0) | (WRITES, _)) => (text!("writes with W = {w}", w = self.w), Ink::Good),

@@ -6,9 +6,9 @@ use super::stage::{self, Message, Replica, WITHOUT_REPAIR};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::{check_count, check_distinct, place_of, whole};
-use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step, Target};
 use ringscope_engine::base::{Error, NodeId, Result, joined};
-use ringscope_page::drawing::picture::{Area, Facts, Ink, Sheet};
+use ringscope_page::drawing::picture::{Facts, Ink, Sheet};
 use ringscope_page::text::counts;
 use ringscope_page::{later, text};
 
@@ -52,14 +52,14 @@ fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
     let count = dice.by_level([[2, 2], [3, 3], [3, 4]]).min(replicas.len().saturating_sub(1));
     line.fill(
         "responses",
-        joined(dice.some(count, replicas.len()).into_iter().map(|it| &replicas[it].0), " "),
+        joined(dice.some(count, replicas.len()).into_iter().map(|it| &replicas[it].name), " "),
     );
     Ok(())
 }
 
 fn read(line: &Line) -> Result<Box<dyn Problem>> {
     let (names, versions): (Vec<String>, Vec<String>) =
-        line.entries("versions")?.into_iter().unzip();
+        line.entries("versions")?.into_iter().map(|it| (it.name, it.text)).unzip();
     check_count(names.len(), 2..=stage::MOST_REPLICAS, text!("replicas"))?;
     check_distinct(names.iter().map(String::as_str))?;
     let versions = versions
@@ -143,7 +143,10 @@ impl Problem for Read {
     fn facts(&self) -> Facts {
         table(
             &[text!("Node"), text!("Version")],
-            self.names.iter().zip(&self.versions).map(|it| vec![it.0.clone(), it.1.to_string()]),
+            self.names
+                .iter()
+                .zip(&self.versions)
+                .map(|(name, version)| vec![name.clone(), version.to_string()]),
         )
     }
 
@@ -246,7 +249,7 @@ impl Problem for Read {
             .collect()
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         let (part, returned) = (shown.step.map(|it| it.part), self.returned());
         let replica = |at: usize| {
             let (version, responds, is_repaired) =
@@ -274,18 +277,15 @@ impl Problem for Read {
                 message,
             }
         };
-        let note = match part {
+        let (note, ink) = match part {
             None => (text!("reads with R = {r}", r = self.responses.len()), Ink::Plain),
             Some(_) => (
                 text!("returns v{returned}", returned),
                 if self.is_newest() { Ink::Good } else { Ink::Warn },
             ),
         };
-        let areas = stage::draw(
-            sheet,
-            (&note.0, note.1),
-            &Vec::from_iter((0..self.names.len()).map(replica)),
-        );
+        let areas =
+            stage::draw(sheet, (&note, ink), &Vec::from_iter((0..self.names.len()).map(replica)));
         let option = |at: usize| {
             if shown.part == RETURNS {
                 format!("v{}", self.versions[at])
@@ -293,7 +293,11 @@ impl Problem for Read {
                 self.names[at].clone()
             }
         };
-        areas.into_iter().enumerate().map(|(at, area)| (area, Target::Option(option(at)))).collect()
+        areas
+            .into_iter()
+            .enumerate()
+            .map(|(at, area)| Hotspot { area, target: Target::Option(option(at)) })
+            .collect()
     }
 
     fn commands(&self) -> Vec<String> {

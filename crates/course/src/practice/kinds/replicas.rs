@@ -5,10 +5,10 @@ use serde_json::{Map, Value, json};
 use super::on_ring::{self, KEYS, Key, LIMIT, N, OnRing, POSITIONS, Shape, TOKENS, places};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown};
-use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step};
 use ringscope_engine::base::{NodeId, Result, joined};
 use ringscope_engine::ring::{PreferenceLists, SearchStep, Token, Verdict};
-use ringscope_page::drawing::picture::{Area, Facts, Ink, Sheet};
+use ringscope_page::drawing::picture::{Facts, Ink, Sheet};
 use ringscope_page::given_ring::RingNames;
 use ringscope_page::{later, text};
 
@@ -223,7 +223,7 @@ impl Problem for Replicas {
         self.keys.iter().enumerate().flat_map(steps).collect()
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         let mut textbook = self.on.textbook(&self.keys, shown);
         if let Some(step) = shown.step {
             let key = &self.keys[step.part];

@@ -36,7 +36,7 @@ pub enum Message {
 }
 
 /// Draws the stage, and returns the area of each replica. `note` is what the coordinator does.
-pub fn draw(sheet: &mut Sheet, note: (&str, Ink), replicas: &[Replica]) -> Vec<Area> {
+pub fn draw(sheet: &mut Sheet, (note, ink): (&str, Ink), replicas: &[Replica]) -> Vec<Area> {
     let has_one_row = sheet.width / replicas.len() as f64 >= NARROWEST;
     let (above, top) = match has_one_row {
         true => (0, 0.0),
@@ -45,10 +45,10 @@ pub fn draw(sheet: &mut Sheet, note: (&str, Ink), replicas: &[Replica]) -> Vec<A
     let height =
         if has_one_row { sheet.height.clamp(HEIGHT[0], HEIGHT[1]) } else { top + HEIGHT[0] };
     let middle = sheet.width / 2.0;
-    let lines = [(text!("Coordinator"), Ink::Strong), note];
-    let width = lines.iter().map(|it| width_of(it.0, it.1) + 20.0).fold(150.0, f64::max);
+    let lines = [(text!("Coordinator"), Ink::Strong), (note, ink)];
+    let width = lines.iter().map(|(text, ink)| width_of(text, *ink) + 20.0).fold(150.0, f64::max);
     let coordinator = around(Point::new(middle, top + COORDINATOR / 2.0 + 1.0), width, COORDINATOR);
-    sheet.card_of(coordinator, &lines[..if note.0.is_empty() { 1 } else { 2 }], Ink::Plain, true);
+    sheet.card_of(coordinator, &lines[..if note.is_empty() { 1 } else { 2 }], Ink::Plain, true);
     sheet.y = height;
     let column = (sheet.width / (replicas.len() - above) as f64).min(BOX[0] + 16.0);
     let draw = |(at, replica): (usize, &Replica)| {
@@ -63,7 +63,7 @@ pub fn draw(sheet: &mut Sheet, note: (&str, Ink), replicas: &[Replica]) -> Vec<A
         let lines = [(&*replica.name, Ink::Strong), (value, replica.ink), (state, Ink::Plain)];
         sheet.card_of(
             area,
-            &Vec::from_iter(lines.into_iter().filter(|it| !it.0.is_empty())),
+            &Vec::from_iter(lines.into_iter().filter(|(text, _)| !text.is_empty())),
             replica.ink,
             replica.is_up,
         );

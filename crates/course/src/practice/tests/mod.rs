@@ -98,13 +98,15 @@ fn the_largest_exercises_show_their_answers_on_a_phone() {
     let mut attempt = Attempt::new(Exercise::of(&format!("stamps events='{events}'")).unwrap());
     for step in 0..attempt.exercise.solution.len() {
         (attempt.step, attempt.part) = (Some(step), attempt.exercise.solution[step].part);
-        let (key, picture) =
-            (attempt.exercise.parts[attempt.part].key.typed(), attempt.picture(SIZES[0]).0);
+        let (key, picture) = (
+            attempt.exercise.parts[attempt.part].key.typed(),
+            attempt.illustration(SIZES[0]).picture,
+        );
         assert!(picture.texts().any(|text| text.ends_with(key)), "step {step}");
     }
     let mut attempt = Attempt::new(Exercise::of("quorums n=16 r=8 w=9").unwrap());
     attempt.mark();
-    let picture = attempt.picture(SIZES[0]).0;
+    let picture = attempt.illustration(SIZES[0]).picture;
     assert_eq!(
         ["new", "old"].map(|value| picture.texts().filter(|it| *it == value).count()),
         [9, 7]
@@ -164,14 +166,17 @@ fn a_picture_is_whole_in_each_size_and_gives_no_verdict_before_the_answer() {
     for (exercise, ..) in all_drawn(12) {
         let (line, mut attempt) = (exercise.line.to_string(), Attempt::new(exercise));
         for colour in ["good", "warn", "bad"] {
-            assert!(!file(&attempt.picture(SIZES[2]).0).contains(&format!("\"{colour}")), "{line}");
+            assert!(
+                !file(&attempt.illustration(SIZES[2]).picture).contains(&format!("\"{colour}")),
+                "{line}"
+            );
         }
         for step in [None].into_iter().chain((0..attempt.exercise.solution.len()).map(Some)) {
             (attempt.step, attempt.part) =
                 (step, step.map_or(0, |it| attempt.exercise.solution[it].part));
             // The numbers of a scale give way to other texts.
             let texts = |size| {
-                let shapes = attempt.picture(size).0.shapes;
+                let shapes = attempt.illustration(size).picture.shapes;
                 let is_needed = |it: &&Shape| {
                     matches!(
                         it,
@@ -206,12 +211,10 @@ fn clicks_in_a_picture_choose_options_and_parts_that_exist() {
         let mut attempt = Attempt::new(exercise);
         for part in 0..attempt.replies.len() {
             attempt.make(Move::Click(Target::Part(part)));
-            let targets = attempt.picture(SIZES[0]).1;
-            assert!(
-                targets
-                    .iter()
-                    .all(|it| !matches!(it.1, Target::Part(part) if part >= attempt.replies.len()))
-            );
+            let targets = attempt.illustration(SIZES[0]).hotspots;
+            assert!(targets.iter().all(
+                |it| !matches!(it.target, Target::Part(part) if part >= attempt.replies.len())
+            ));
             let own = attempt.exercise.parts[part].clone();
             let Input::Choice(choice) = &own.input else { continue };
             let labels = Vec::from_iter(
@@ -219,7 +222,7 @@ fn clicks_in_a_picture_choose_options_and_parts_that_exist() {
             );
             if !labels.is_empty() && !["Yes", "No"].contains(&&*choice.options[0]) {
                 assert!(
-                    labels.iter().all(|label| targets.iter().any(|it| it.1 == *label)),
+                    labels.iter().all(|label| targets.iter().any(|it| it.target == *label)),
                     "{}",
                     attempt.exercise.line
                 );
@@ -244,10 +247,13 @@ fn a_damaged_line_gets_an_exercise_or_a_message() {
             );
             let Ok(exercise) = Exercise::of(&String::from_iter(damaged)) else { continue };
             let mut attempt = Attempt::new(exercise);
-            let _ =
-                (attempt.exercise.offer(), attempt.exercise.answer(), attempt.picture(SIZES[0]));
+            let _ = (
+                attempt.exercise.offer(),
+                attempt.exercise.answer(),
+                attempt.illustration(SIZES[0]),
+            );
             attempt.mark();
-            assert!(!attempt.picture(SIZES[0]).0.is_empty());
+            assert!(!attempt.illustration(SIZES[0]).picture.is_empty());
         }
     }
 }

@@ -8,13 +8,15 @@ use serde_json::{Value, json};
 
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
-use crate::practice::line::{check_count, place_of, whole};
-use crate::practice::{Choice, Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
+use crate::practice::line::{Entry, check_count, place_of, whole};
+use crate::practice::{
+    Choice, Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step, Target, YesOrNo,
+};
 use ringscope_engine::base::{Error, Result, joined};
 use ringscope_linearizability::{
     Budget, Kind, Operation, Plain, Reason, State, Verdict, find_conflict, find_order,
 };
-use ringscope_page::drawing::picture::{Area, Facts, Sheet};
+use ringscope_page::drawing::picture::{Facts, Sheet};
 use ringscope_page::text::counts;
 use ringscope_page::{later, text};
 
@@ -44,8 +46,21 @@ struct History {
     /// The client of each operation.
     lanes: Vec<usize>,
     operations: Vec<Operation>,
-    /// An order that fits. Otherwise the operations that contradict each other, and how they do.
-    verdict: std::result::Result<Vec<usize>, (Vec<usize>, Reason)>,
+    /// An order that fits, or why none does.
+    verdict: std::result::Result<Vec<usize>, Contradiction>,
+}
+
+#[derive(Clone)]
+struct Contradiction {
+    /// The operations that contradict each other.
+    involved: Vec<usize>,
+    reason: Reason,
+}
+
+/// The value that an operation needs to find, and the one that it leaves.
+struct Values {
+    needs: Option<u32>,
+    leaves: u32,
 }
 
 fn value(text: &str) -> Result<State> {
@@ -56,7 +71,7 @@ fn operation(line: &Line, text: &str) -> Result<Operation> {
     let plain = text.to_lowercase().replace([' ', '(', ')'], "").replace('–', "-");
     let (action, (began, ended)) = plain
         .split_once('@')
-        .and_then(|it| Some((it.0, it.1.split_once('-')?)))
+        .and_then(|(action, times)| Some((action, times.split_once('-')?)))
         .ok_or_else(|| line.unreadable("operations", text))?;
     let kind = match action.split_at_checked(1) {
         Some(("w", written)) => Kind::Write(value(written)?),
@@ -77,7 +92,7 @@ fn operation(line: &Line, text: &str) -> Result<Operation> {
 fn read(line: &Line) -> Result<Box<dyn Problem>> {
     let (start, mut clients, mut lanes, mut operations) =
         (value(line.get("start"))?, Vec::<String>::new(), Vec::new(), Vec::new());
-    for (client, texts) in line.entries("operations")? {
+    for Entry { name: client, text: texts } in line.entries("operations")? {
         let lane = place_of(&clients, &client).unwrap_or(clients.len());
         clients.extend((lane == clients.len()).then_some(client));
         for text in texts.split(',') {
@@ -92,7 +107,7 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
         Verdict::NoOrder | Verdict::Undecided => {
             let conflict = find_conflict(&operations, start, &mut Plain, &mut Budget::steps(STEPS));
             let reason = Reason::of(&conflict, &operations, start);
-            Err((conflict.operations, reason))
+            Err(Contradiction { involved: conflict.operations, reason })
         }
     };
     let history = History { start, clients, lanes, operations, verdict };
@@ -104,12 +119,11 @@ fn end(operation: &Operation) -> u64 {
     operation.ended.expect("each operation of an exercise ends")
 }
 
-/// The value that an operation needs to find, and the one that it leaves.
-fn values(kind: Kind) -> (Option<u32>, u32) {
+fn values(kind: Kind) -> Values {
     match kind {
-        Kind::Read(State(value)) => (Some(value), value),
-        Kind::Write(State(value)) => (None, value),
-        Kind::Swap { from, to } => (Some(from.0), to.0),
+        Kind::Read(State(value)) => Values { needs: Some(value), leaves: value },
+        Kind::Write(State(value)) => Values { needs: None, leaves: value },
+        Kind::Swap { from: State(from), to: State(to) } => Values { needs: Some(from), leaves: to },
         Kind::Other { .. } => unreachable!("no line has such an operation"),
     }
 }
@@ -123,7 +137,7 @@ impl History {
         for (at, other) in self
             .all()
             .flat_map(|at| self.all().map(move |other| (at, other)))
-            .filter(|it| it.0 != it.1)
+            .filter(|(at, other)| at != other)
         {
             let (first, second) = (&self.operations[at], &self.operations[other]);
             if end(first) == second.began {
@@ -146,10 +160,12 @@ impl History {
     }
 
     fn action(&self, at: usize) -> String {
-        match (self.operations[at].kind, values(self.operations[at].kind)) {
-            (Kind::Swap { .. }, (Some(from), to)) => format!("cas {from}→{to}"),
-            (_, (Some(value), _)) => text!("read {value}", value),
-            (_, (None, value)) => text!("write {value}", value),
+        let kind = self.operations[at].kind;
+        let Values { needs, leaves } = values(kind);
+        match (kind, needs) {
+            (Kind::Swap { .. }, Some(from)) => format!("cas {from}→{leaves}"),
+            (_, Some(value)) => text!("read {value}", value),
+            (_, None) => text!("write {value}", value = leaves),
         }
     }
 
@@ -181,14 +197,14 @@ impl History {
                 ));
             }
             match values(kind) {
-                (Some(needed), _) if needed != value => {
+                Values { needs: Some(needed), .. } if needed != value => {
                     return Some(text!(
                         "In your order, “{name}” comes while the value is {value}.",
                         name,
                         value
                     ));
                 }
-                (_, left) => value = left,
+                Values { leaves, .. } => value = leaves,
             }
         }
         None
@@ -214,8 +230,8 @@ impl History {
 
     fn contradiction(&self, involved: &[usize], reason: Reason) -> Vec<String> {
         let (needs, leaves) = (
-            |at: usize| values(self.operations[at].kind).0.unwrap_or_default(),
-            |at: usize| values(self.operations[at].kind).1,
+            |at: usize| values(self.operations[at].kind).needs.unwrap_or_default(),
+            |at: usize| values(self.operations[at].kind).leaves,
         );
         match reason {
             Reason::Stale { operation, after } => {
@@ -267,13 +283,13 @@ impl History {
 impl Problem for History {
     fn suits(&self, dice: &Dice) -> bool {
         let is_read = |at: usize| matches!(self.operations[at].kind, Kind::Read(_));
-        let is_right_kind = match (&self.verdict, dice.level) {
+        let is_right_kind = match (self.verdict.as_ref().map_err(|it| &it.reason), dice.level) {
             (Ok(_), 1)
-            | (Err((_, Reason::Stale { .. } | Reason::TooEarly { .. })), 1)
-            | (Err((_, Reason::Stale { .. })), 2) => true,
+            | (Err(Reason::Stale { .. } | Reason::TooEarly { .. }), 1)
+            | (Err(Reason::Stale { .. }), 2) => true,
             (Ok(_), 2) => !self.fits_in_order_of(|it| it.began),
             (Ok(_), _) => !self.fits_in_order_of(|it| it.began) && !self.fits_in_order_of(end),
-            (Err((_, Reason::Stale { after, .. })), 3) => is_read(*after),
+            (Err(Reason::Stale { after, .. }), 3) => is_read(*after),
             (Err(_), _) => false,
         };
         let reads = self.all().filter(|it| is_read(*it)).count();
@@ -287,11 +303,11 @@ impl Problem for History {
         self.question_with(Some(text!("If so, put the operations in that order.")))
     }
 
-    fn yes_or_no(&self) -> Option<(String, Part)> {
-        Some((
-            self.question_with(None),
-            Part::yes_or_no(text!("Linearizable"), self.verdict.is_ok()),
-        ))
+    fn yes_or_no(&self) -> Option<YesOrNo> {
+        Some(YesOrNo {
+            question: self.question_with(None),
+            part: Part::yes_or_no(text!("Linearizable"), self.verdict.is_ok()),
+        })
     }
 
     fn facts(&self) -> Facts {
@@ -350,13 +366,13 @@ impl Problem for History {
             values(self.operations[*at].kind),
             self.name(*at),
         ) {
-            ((Some(found), value), name) if found == value => text!(
+            (Values { needs, leaves: value }, name) if needs == Some(value) => text!(
                 "Point {number}: “{name}” fits, because the value is {value} then.",
                 number,
                 name,
                 value
             ),
-            ((_, value), name) => text!(
+            (Values { leaves: value, .. }, name) => text!(
                 "Point {number}: “{name}” takes effect, and the value becomes {value}.",
                 number,
                 name,
@@ -367,18 +383,18 @@ impl Problem for History {
             Ok(order) => {
                 Step::all(0, text!("Linearizable"), (1..).zip(order).map(sentence).collect())
             }
-            Err((involved, reason)) => {
+            Err(Contradiction { involved, reason }) => {
                 Step::all(0, text!("Not linearizable"), self.contradiction(involved, *reason))
             }
         }
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         let areas = picture::draw(self, sheet, shown);
         areas
             .into_iter()
             .enumerate()
-            .map(|(at, area)| (area, Target::Option(self.name(at))))
+            .map(|(at, area)| Hotspot { area, target: Target::Option(self.name(at)) })
             .collect()
     }
 }

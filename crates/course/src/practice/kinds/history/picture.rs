@@ -1,6 +1,6 @@
 //! The bars of a history, with the points at which its operations take effect, or with its contradiction.
 
-use super::{History, end, values};
+use super::{Contradiction, History, end, values};
 use crate::practice::exercise::Shown;
 use ringscope_linearizability::Reason;
 use ringscope_page::drawing::bars::{Bar, Bars};
@@ -33,7 +33,7 @@ pub(super) fn draw(history: &History, sheet: &mut Sheet, shown: &Shown) -> Vec<A
     let number = |sheet: &mut Sheet, place: usize, at| {
         sheet.add_on_top(Shape::Pill { at, text: (place + 1).to_string(), ink: Ink::Accent })
     };
-    match (stage, &history.verdict) {
+    match (stage, history.verdict.as_ref().map_err(|it| &it.reason)) {
         // In the middle of their bars, the numbers do not tell whether their order is possible.
         (None, _) => {
             let chosen = shown.replies[0].chosen();
@@ -60,12 +60,12 @@ pub(super) fn draw(history: &History, sheet: &mut Sheet, shown: &Shown) -> Vec<A
                 points
                     .iter()
                     .zip(order)
-                    .map(|(point, at)| (point.x, values(history.operations[*at].kind).1)),
+                    .map(|(point, at)| (point.x, values(history.operations[*at].kind).leaves)),
             );
-            changes.dedup_by_key(|it| it.1);
+            changes.dedup_by_key(|(_, value)| *value);
             sheet.text(Point::new(0.0, y), Anchor::Start, text!("value"), Ink::Plain, sheet.width);
             for ((from, value), to) in
-                changes.iter().zip(changes[1..].iter().map(|it| it.0).chain([right]))
+                changes.iter().zip(changes[1..].iter().map(|(x, _)| *x).chain([right]))
             {
                 sheet.card(
                     band(*from, to - 1.0, y, VALUE - 6.0),
@@ -77,10 +77,7 @@ pub(super) fn draw(history: &History, sheet: &mut Sheet, shown: &Shown) -> Vec<A
         }
         (
             Some(_),
-            Err((
-                _,
-                Reason::Stale { after: first, .. } | Reason::TooEarly { operation: first, .. },
-            )),
+            Err(Reason::Stale { after: first, .. } | Reason::TooEarly { operation: first, .. }),
         ) => {
             sheet.marker(areas[*first][1].x, [0.0, y - VALUE - 8.0], Ink::Accent);
         }
@@ -90,17 +87,20 @@ pub(super) fn draw(history: &History, sheet: &mut Sheet, shown: &Shown) -> Vec<A
 }
 
 fn ink(history: &History, at: usize, stage: usize) -> Ink {
-    match &history.verdict {
-        Ok(order) if order[stage] == at => Ink::Accent,
-        Err((_, Reason::Stale { after: other, .. } | Reason::TooEarly { maker: other, .. }))
-            if *other == at =>
+    let Contradiction { involved, reason } = match &history.verdict {
+        Ok(order) => return if order[stage] == at { Ink::Accent } else { Ink::Strong },
+        Err(contradiction) => contradiction,
+    };
+    match *reason {
+        Reason::Stale { after: other, .. } | Reason::TooEarly { maker: other, .. }
+            if other == at =>
         {
             Ink::Accent
         }
-        Err((_, Reason::Stale { operation, .. })) if *operation == at && stage == 1 => Ink::Bad,
-        Err((_, Reason::Stale { .. })) | Ok(_) => Ink::Strong,
-        Err((involved, _)) if involved.contains(&at) => Ink::Bad,
-        Err(_) => Ink::Strong,
+        Reason::Stale { operation, .. } if operation == at && stage == 1 => Ink::Bad,
+        Reason::Stale { .. } => Ink::Strong,
+        _ if involved.contains(&at) => Ink::Bad,
+        _ => Ink::Strong,
     }
 }
 

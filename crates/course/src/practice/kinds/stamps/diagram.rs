@@ -5,7 +5,7 @@
 
 use super::Stamps;
 use crate::practice::exercise::Shown;
-use crate::practice::{Target, clock};
+use crate::practice::{Hotspot, Target, clock};
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::drawing::picture::{Anchor, Area, End, Ink, LINE, Sheet, around, width_of};
 use ringscope_page::drawing::strokes::Pen;
@@ -25,7 +25,7 @@ struct Diagram<'a> {
     step: Point,
 }
 
-pub(super) fn draw(stamps: &Stamps, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+pub(super) fn draw(stamps: &Stamps, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
     let diagram = Diagram::new(stamps, sheet);
     diagram.lines(sheet);
     for (at, sender) in
@@ -38,7 +38,8 @@ pub(super) fn draw(stamps: &Stamps, sheet: &mut Sheet, shown: &Shown) -> Vec<(Ar
     // Where long clocks have too little room, that of the current event comes first.
     let (current, others): (Vec<_>, Vec<_>) =
         (0..stamps.events.len()).partition(|at| *at == shown.part / 2);
-    let event = |at| (diagram.event(sheet, at, shown), Target::Part(2 * at));
+    let event =
+        |at| Hotspot { area: diagram.event(sheet, at, shown), target: Target::Part(2 * at) };
     current.into_iter().chain(others).map(event).collect()
 }
 

@@ -7,10 +7,10 @@ use serde_json::{Map, Value, json};
 
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
-use crate::practice::line::{check_count, check_distinct, checked_name};
-use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target, clock};
+use crate::practice::line::{Entry, check_count, check_distinct, checked_name};
+use crate::practice::{Diagnosis, Field, Hotspot, Line, Mistake, Part, Reply, Step, clock};
 use ringscope_engine::base::{Error, Result, joined};
-use ringscope_page::drawing::picture::{Area, Facts, Sheet};
+use ringscope_page::drawing::picture::{Facts, Sheet};
 use ringscope_page::{later, text};
 
 pub(in crate::practice) static RULES: Rules = Rules {
@@ -46,6 +46,12 @@ struct Event {
     vector: Vec<u32>,
 }
 
+/// The Lamport clocks from which an event starts: that of its process, and that of its message.
+struct Lamports {
+    own: u32,
+    carried: Option<u32>,
+}
+
 /// Each event has two parts of the answer: its Lamport clock, and its vector clock.
 struct Stamps {
     processes: Vec<String>,
@@ -61,12 +67,13 @@ fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
     let mut all = Vec::from_iter((0..events).map(|_| (dice.below(processes), ".".to_owned())));
     for (ends, name) in dice.order(events).chunks(2).zip('a'..).take(messages) {
         let (send, receive) = (ends[0].min(ends[1]), ends[0].max(ends[1]));
-        all[send].1 = format!(">{name}");
-        all[receive] =
-            ((all[send].0 + dice.between(1, processes - 1)) % processes, format!("<{name}"));
+        let (sender, _) = all[send];
+        all[send] = (sender, format!(">{name}"));
+        all[receive] = ((sender + dice.between(1, processes - 1)) % processes, format!("<{name}"));
     }
     let process = |(at, name)| {
-        format!("{name}:{}", joined(all.iter().filter(|it| it.0 == at).map(|it| &it.1), ","))
+        let own = all.iter().filter(|(process, _)| *process == at);
+        format!("{name}:{}", joined(own.map(|(_, action)| action), ","))
     };
     line.fill("events", joined((0..processes).zip('P'..).map(process), " "));
     Ok(())
@@ -75,8 +82,8 @@ fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
 fn read(line: &Line) -> Result<Box<dyn Problem>> {
     let (entries, mut events) = (line.entries("events")?, Vec::new());
     check_count(entries.len(), 2..=6, text!("processes"))?;
-    check_distinct(entries.iter().map(|it| &*it.0))?;
-    for (process, (name, actions)) in entries.iter().enumerate() {
+    check_distinct(entries.iter().map(|it| &*it.name))?;
+    for (process, Entry { name, text: actions }) in entries.iter().enumerate() {
         let dot = if name.ends_with(|it: char| it.is_ascii_digit()) { "." } else { "" };
         for (word, number) in actions.split([',', ' ']).filter(|it| !it.is_empty()).zip(1..) {
             let action = match (word.strip_prefix('>'), word.strip_prefix('<')) {
@@ -100,7 +107,7 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
     }
     check_count(events.len(), 2..=24, text!("events"))?;
     let mut stamps = Stamps {
-        processes: entries.into_iter().map(|it| it.0).collect(),
+        processes: entries.into_iter().map(|it| it.name).collect(),
         events,
         order: Vec::new(),
     };
@@ -177,17 +184,16 @@ impl Stamps {
         event.causes().map(|it| &*self.events[it].vector).collect()
     }
 
-    /// The Lamport clock of an event's process before it, and that of its message.
-    fn lamports(&self, event: &Event) -> (u32, Option<u32>) {
-        (
-            event.before.map_or(0, |it| self.events[it].lamport),
-            event.sender.map(|it| self.events[it].lamport),
-        )
+    fn lamports(&self, event: &Event) -> Lamports {
+        Lamports {
+            own: event.before.map_or(0, |it| self.events[it].lamport),
+            carried: event.sender.map(|it| self.events[it].lamport),
+        }
     }
 
     fn sentences(&self, event: &Event) -> [String; 2] {
-        let (process, lamport, (own, carried)) =
-            (&self.processes[event.process], event.lamport, self.lamports(event));
+        let (process, lamport) = (&self.processes[event.process], event.lamport);
+        let Lamports { own, carried } = self.lamports(event);
         let before = clock::written(
             event.before.map_or(&vec![0; self.processes.len()], |it| &self.events[it].vector),
         );
@@ -230,7 +236,8 @@ impl Stamps {
     }
 
     fn mistake_in_lamport(&self, event: &Event, reply: &Reply) -> Option<Diagnosis> {
-        let ((own, carried), is) = (self.lamports(event), |number: u32| reply.is(number.into()));
+        let Lamports { own, carried } = self.lamports(event);
+        let is = |number: u32| reply.is(number.into());
         Some(match carried {
             _ if is(event.lamport - 1) && event.before.is_none() && carried.is_none() => Mistake::NoTick.with(text!("A clock starts at 0, so the first event has 1.")),
             Some(carried) if is(event.lamport - 1) && own.abs_diff(carried) == 1 => Mistake::NoTick.with(text!("First take the maximum of both clocks, and then add 1. You left out one of these steps.")),
@@ -254,7 +261,10 @@ impl Event {
 impl Problem for Stamps {
     fn suits(&self, dice: &Dice) -> bool {
         let receipts = Vec::from_iter(
-            self.events.iter().filter_map(|it| Some((self.lamports(it).0, self.lamports(it).1?))),
+            self.events
+                .iter()
+                .map(|it| self.lamports(it))
+                .filter_map(|it| Some((it.own, it.carried?))),
         );
         let count = |process| self.events.iter().filter(|it| it.process == process).count();
         (0..self.processes.len()).all(|it| count(it) >= dice.level.min(2).into())
@@ -333,7 +343,7 @@ impl Problem for Stamps {
             .collect()
     }
 
-    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<Hotspot> {
         diagram::draw(self, sheet, shown)
     }
 }
