@@ -70,6 +70,12 @@ impl Causes {
         self.sources.is_empty()
     }
 
+    /// Whether a command has slowed any disk, or a sync that is still in progress.
+    #[inline]
+    pub fn has_slow_disk(&self) -> bool {
+        self.sources.iter().any(|(it, _)| matches!(it, Source::Slow(_) | Source::SlowSync(_)))
+    }
+
     pub fn latest(&self) -> Named {
         Vec::from_iter(self.latest.clone())
     }

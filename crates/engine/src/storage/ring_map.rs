@@ -94,6 +94,11 @@ impl<V: Clone> RingMap<V> {
         self.trees.get(self.place(key.position))?.get(key)
     }
 
+    pub(crate) fn get_mut(&mut self, key: &ItemKey) -> Option<&mut V> {
+        let place = self.place(key.position);
+        Arc::make_mut(self.trees.get_mut(place)?).get_mut(key)
+    }
+
     /// The entry of an item, which the caller must fill.
     pub fn entry(&mut self, key: ItemKey) -> Entry<'_, ItemKey, V> {
         if self.len >= MOST * self.trees.len() {

@@ -32,10 +32,12 @@ pub enum TraceMode {
     Full,
 }
 
-fn add_causes((event, mut causes): (&mut Event, Vec<Arc<GivenCommand>>)) {
+fn add_causes(event: &mut Event, mut causes: Vec<Arc<GivenCommand>>) {
     causes.retain(|it| !event.causes().contains(it));
-    if !causes.is_empty() {
-        Arc::make_mut(event.findings.get_or_insert_default()).causes.append(&mut causes);
+    match &mut event.findings {
+        _ if causes.is_empty() => {}
+        Some(findings) => Arc::make_mut(findings).causes.append(&mut causes),
+        None => event.findings = Some(Arc::new(Findings { causes, ..Findings::default() })),
     }
 }
 
@@ -110,8 +112,10 @@ impl Trace {
     /// Names the causes of the event that was just recorded.
     #[inline]
     pub(super) fn blame(&mut self, causes: impl FnOnce() -> Vec<Arc<GivenCommand>>) {
-        if self.is_full() {
-            self.events.last_mut().into_iter().zip([causes()]).for_each(add_causes);
+        if self.is_full()
+            && let Some(event) = self.events.last_mut()
+        {
+            add_causes(event, causes());
         }
     }
 
@@ -128,7 +132,9 @@ impl Trace {
             EventKind::Served { node: it, .. } | EventKind::Noted { node: it, .. } => it == node,
             _ => false,
         });
-        work.into_iter().zip([causes]).for_each(add_causes);
+        if let Some(event) = work {
+            add_causes(event, causes);
+        }
     }
 
     /// Records an event that is so frequent that only a full trace has it.

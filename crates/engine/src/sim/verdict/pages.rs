@@ -156,7 +156,7 @@ impl Judge<'_> {
         let Some(record) = self.table.items.get(&key.in_region(None)) else {
             return Verdict::Fresh;
         };
-        match self.world.judge_found(key, found, record) {
+        match self.world.judge_found(key, found, record, 0) {
             verdict if verdict.write().is_some_and(|it| it.known_from > self.began) => {
                 Verdict::Unknown
             }

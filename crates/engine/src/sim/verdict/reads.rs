@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::writes::Record;
+use super::writes::{Record, changes_content};
 use super::{KnownWrite, Verdict};
 use crate::causality::{Context, Stamp};
 use crate::data::Item;
@@ -52,14 +52,16 @@ impl World {
             (Answer::Rejected { stamp, .. }, _) => Found::Version { item: newest, stamp: *stamp },
             _ => return Verdict::Fresh,
         };
-        self.judge_found(&request.key, found, expected)
+        self.judge_found(&request.key, found, expected, changes_content(request).into())
     }
 
+    /// `own_writes` is the number of unsettled writes that the request accounts for itself.
     pub(super) fn judge_found(
         &self,
         key: &ItemKey,
         found: Found<'_>,
         expected: &Record,
+        own_writes: u32,
     ) -> Verdict {
         let Some(newest) = &expected.newest else { return Verdict::Fresh };
         let (Found::Version { item, .. } | Found::Content(item)) = found;
@@ -81,7 +83,7 @@ impl World {
         // Without any other write since the newest one, each other content is an older one. Between
         // regions, the order of writes that overlap is not known.
         let is_global = self.global_table(key.table()).is_some() || newest.key != *key;
-        let is_settled = now.is_some_and(|it| it.unsettled == 0)
+        let is_settled = now.is_some_and(|it| it.unsettled <= own_writes)
             && newest.request.is_some()
             && !(is_global && newest.has_rival);
         match found {

@@ -59,7 +59,7 @@ struct Open {
 }
 
 /// Whether a request changes the content of an item. A transaction does so when it unlocks the item.
-fn changes_content(request: &ClientRequest) -> bool {
+pub(super) fn changes_content(request: &ClientRequest) -> bool {
     use Write::{Delete, Put, Unlock, Update};
     let Action::Write(write, _) = &request.action else { return false };
     matches!(write, Put(_) | Delete | Update { .. } | Unlock { committed: Some(_), .. })
@@ -101,27 +101,13 @@ impl Writes {
         *entries = writes.flat_map(of_write).collect();
     }
 
-    /// Makes a write the newest one of its item.
-    fn set_newest(&mut self, write: Arc<KnownWrite>, schema: Option<&TableSchema>) {
-        let key = write.key.in_region(None);
-        let Table { items, entries } = self.tables.get_or_default(key.table().clone());
-        let record = items.entry(key.clone()).or_default();
-        let Record { unsettled, has_rivals, .. } = *record;
-        let newest = Some(Arc::clone(&write));
-        let before = std::mem::replace(
-            record,
-            Record { newest, unsettled, has_rivals, ..Record::default() },
-        );
-        let Some(schema) = schema.filter(|it| !it.indexes.is_empty()) else { return };
-        if let Some(before) = before.newest {
-            if before.version.item == write.version.item {
-                return;
-            }
-            index::entries(schema, &key, &before.version)
-                .for_each(|it| drop(entries.remove(&it.key)));
+    /// Notes that a write has failed, or was refused. `is_settled`: whether it can never take effect.
+    fn end_without_effect(&mut self, key: &ItemKey, is_settled: bool) {
+        if is_settled && self.get(key).is_some() {
+            let record = self.get_or_default(key);
+            record.unsettled = record.unsettled.saturating_sub(1);
+            self.remove_if_empty(key);
         }
-        index::entries(schema, &key, &write.version)
-            .for_each(|it| entries.insert(it.key, key.clone()));
     }
 
     /// Returns about how many bytes a copy takes beside an earlier one.
@@ -183,7 +169,9 @@ impl World {
         let write =
             KnownWrite { request: None, key, version, known_from: EventSeq(0), has_rival: true };
         let schema = self.tables.get(write.key.table().home());
-        self.writes.set_newest(Arc::new(write), schema);
+        let home = write.key.in_region(None);
+        let Table { items, entries } = self.writes.tables.get_or_default(home.table().clone());
+        items.entry(home).or_default().set_newest(Arc::new(write), entries, schema);
     }
 
     /// Returns the verdict on a response, and whether a lost write shows in it for the first time.
@@ -196,11 +184,7 @@ impl World {
         let Some(Open { began, expected, .. }) = self.writes.open.remove(id) else {
             return (Verdict::Unknown, false);
         };
-        let is_write = changes_content(request) && self.writes.get(&request.key).is_some();
-        if is_write && answer.failure().is_none_or(|it| !it.leaves_write_unknown()) {
-            let record = self.writes.get_or_default(&request.key);
-            record.unsettled = record.unsettled.saturating_sub(1);
-        }
+        let is_write = changes_content(request);
         let verdict = match (&request.action, answer) {
             (_, Answer::Failed(_)) => Verdict::Fresh,
             (Action::Transact(_), _) => Verdict::Unknown,
@@ -221,7 +205,8 @@ impl World {
             Answer::Written { stamp } => Version::new(*stamp, request.action.item().cloned()),
             Answer::Changed { stamp, after, .. } => Version::new(*stamp, after.clone()),
             _ => {
-                self.writes.remove_if_empty(&request.key);
+                let is_settled = answer.failure().is_none_or(|it| !it.leaves_write_unknown());
+                self.writes.end_without_effect(&request.key, is_settled);
                 return (verdict, is_new_loss);
             }
         };
@@ -251,7 +236,11 @@ impl World {
             |other: &&Arc<KnownWrite>| other.key == *key && other.version.stamp > version.stamp;
         let earlier = expected.newest.as_ref().filter(is_above);
         let winner = earlier.filter(|it| !expected.may_be_absent && self.has_copy(it)).cloned();
-        let (known_from, record) = (self.trace.end(), self.writes.get_or_default(key));
+        let (known_from, home) = (self.trace.end(), key.in_region(None));
+        // Its table may have been deleted meanwhile.
+        let Table { items, entries } = self.writes.tables.get_mut(home.table())?;
+        let record = items.get_mut(&home)?;
+        record.unsettled = record.unsettled.saturating_sub(1);
         let higher = record.newest.as_ref().filter(is_above);
         // The newest write is of the same time, or it is lost already.
         let is_newest = higher.is_none() || winner.is_none() && higher == earlier;
@@ -272,7 +261,7 @@ impl World {
             }
             return Some(Verdict::Outranked { lost: write, winner });
         } else if is_newest {
-            self.writes.set_newest(write, self.tables.get(key.table().home()));
+            record.set_newest(write, entries, self.tables.get(key.table().home()));
         }
         None
     }
@@ -380,6 +369,27 @@ impl World {
 }
 
 impl Record {
+    /// Makes a write the newest one, and gives its index entries the place of those of the one before.
+    fn set_newest(
+        &mut self,
+        write: Arc<KnownWrite>,
+        entries: &mut RingMap<ItemKey>,
+        schema: Option<&TableSchema>,
+    ) {
+        let before = self.newest.take();
+        let is_same = before.as_ref().is_some_and(|it| it.version.item == write.version.item);
+        if let Some(schema) = schema.filter(|it| !it.indexes.is_empty() && !is_same) {
+            let key = write.key.in_region(None);
+            for old in before.iter().flat_map(|it| index::entries(schema, &key, &it.version)) {
+                entries.remove(&old.key);
+            }
+            index::entries(schema, &key, &write.version)
+                .for_each(|it| entries.insert(it.key, key.clone()));
+        }
+        let Self { unsettled, has_rivals, .. } = *self;
+        *self = Self { newest: Some(write), unsettled, has_rivals, ..Self::default() };
+    }
+
     /// Whether a version of the item in some region is older than the newest write, by their stamps.
     pub fn is_old(&self, key: &ItemKey, stamp: Option<Stamp>) -> bool {
         self.newest.as_ref().is_some_and(|newest| {

@@ -49,7 +49,9 @@ impl World {
         let sources =
             if self.causes.is_empty() { Vec::new() } else { self.sources_of(node, &note) };
         self.record(|| EventKind::Noted { node, note });
-        self.blame(sources);
+        if !sources.is_empty() {
+            self.blame(sources);
+        }
     }
 
     /// Returns what can have influenced a node's decision.

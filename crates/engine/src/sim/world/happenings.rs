@@ -242,7 +242,7 @@ impl World {
             Effect::Send { to, message } => self.send(Address::Node(node), to, message),
             Effect::Append => {
                 self.machines[node.index()].append();
-                if !self.causes.is_empty() {
+                if self.causes.has_slow_disk() {
                     self.blame_disk(node);
                 }
             }
@@ -268,7 +268,7 @@ impl World {
     fn sync_if_pending(&mut self, node: NodeId) {
         let machine = &mut self.machines[node.index()];
         if let Some(lsn) = machine.begin_sync() {
-            if !self.causes.is_empty() {
+            if self.causes.has_slow_disk() {
                 self.causes.derive(Source::SlowSync(node), Source::Slow(node));
             }
             let incarnation = machine.log.incarnation();
