@@ -42,7 +42,7 @@ impl TextStorage for MemoryTexts {
     }
 
     fn read(&self, key: &str) -> Option<String> {
-        self.0.get(&key.to_owned()).cloned()
+        self.0.get(key).cloned()
     }
 
     fn write(&mut self, key: &str, text: &str) -> Result<()> {
@@ -51,7 +51,7 @@ impl TextStorage for MemoryTexts {
     }
 
     fn remove(&mut self, key: &str) {
-        self.0.remove(&key.to_owned());
+        self.0.remove(key);
     }
 }
 

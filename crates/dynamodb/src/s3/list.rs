@@ -1,5 +1,7 @@
 //! ListExports and ListImports.
 
+use std::cmp::Reverse;
+
 use super::super::Output;
 use super::super::arn::{arn as table_arn, table_of_arn};
 use super::super::error::{ApiError, Result};
@@ -29,7 +31,7 @@ impl S3Tasks {
         let is_wanted =
             |job: &Job| table.as_ref().is_none_or(|table| table.as_deref() == Some(&*job.table_id));
         let mut all: Vec<_> = self.exports.iter().filter(|export| is_wanted(&export.job)).collect();
-        all.sort_by(|one, other| other.arn().cmp(&one.arn()));
+        all.sort_by_key(|it| Reverse(it.arn()));
         let limit = input.integer("MaxResults");
         let (page, next) = page(&all, |it| &it.job, ("export", input.text("NextToken")), limit)?;
         let page = page.iter().map(|export| export.summary(now)).collect();

@@ -201,7 +201,7 @@ impl Update {
                 _ => unreachable!("the paths have been checked"),
             }
         }
-        appended.sort_by(|(a, _), (b, _)| a.cmp(b));
+        appended.sort_by_key(|(path, _)| *path);
         for (path, value) in appended {
             change_list(path, item, |list, _| list.push(value));
         }

@@ -155,7 +155,7 @@ impl Update {
                 changes.push((at, change(draft.section, steps)?));
             }
         }
-        changes.sort_by(|(a, _), (b, _)| a.cmp(b));
+        changes.sort_by_key(|(at, _)| *at);
         let actions = paths.into_iter().zip(changes);
         let actions = actions.map(|(path, (_, change))| Action { path, change });
         Ok(Self { actions: actions.collect(), legacy: false })

@@ -23,7 +23,7 @@ impl PageSession {
     /// Notes the tables at the end of the current branch.
     pub(super) fn note_tables(&mut self) {
         let branch = self.history.branch().id;
-        if self.history.is_at_end() || self.tables_of.get(&branch).is_none() {
+        if self.history.is_at_end() || !self.tables_of.contains_key(&branch) {
             let names = self.history.world().tables().map(|it| it.name.to_string());
             *self.tables_of.entry(branch).or_default() = names.collect();
         }

@@ -286,8 +286,7 @@ impl Session {
     fn take_if_due(&mut self) {
         let (Some(history), Some(passing)) = (&self.history, &mut self.schedule) else { return };
         let Some(due) = passing.due(history) else { return };
-        let name =
-            scheduled_name(due, history, |name| self.snapshots.contains_key(&name.to_owned()));
+        let name = scheduled_name(due, history, |name| self.snapshots.contains_key(name));
         self.snapshots.insert(name.clone(), Kept::of(history.world()));
         self.scheduled.push(name);
         let too_many = self.scheduled.len().saturating_sub(passing.schedule.keep.into());

@@ -155,7 +155,7 @@ impl World {
         mut writes: Vec<Acknowledged>,
         background: Option<Vec<Acknowledged>>,
     ) -> Result<World> {
-        writes.sort_by(|(_, one), (_, other)| one.stamp.cmp(&other.stamp));
+        writes.sort_by_key(|(_, version)| version.stamp);
         let (body, _) = self.body();
         let amended = Contents::read(&body).and_then(|contents| {
             let Contents { mut data, digest, .. } = contents;
