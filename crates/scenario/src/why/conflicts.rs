@@ -328,8 +328,9 @@ impl Inquiry<'_, '_> {
         let in_any_region = past.writes(by, |it| it.in_region(None) == key.in_region(None));
         let acknowledged =
             || in_any_region.iter().filter(|it| it.acknowledged(read.began).is_some());
+        let has_all_writes = removal.is_none() && past.origin.origin() == Origin::Fresh;
         let (sentence, causes) = match removal {
-            _ if !acknowledged().all(Write::is_delete) || !past.is_whole => {
+            _ if !past.is_whole || acknowledged().any(|it| !it.is_delete() || !has_all_writes) => {
                 self.steps[0].because([Cause::NotFound]);
                 return;
             }
