@@ -9,7 +9,7 @@ import { newPage, open, test } from "./support.mjs";
 
 // In the page: two ways of translating, which both keep the words.
 const TRANSLATORS = {
-  "replaces each text"() {
+  "replaces each text": () => {
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     const texts = [];
     while (walker.nextNode()) texts.push(walker.currentNode);
@@ -18,7 +18,7 @@ const TRANSLATORS = {
       text.replaceWith(Object.assign(document.createElement("font"), { textContent: text.data }));
     }
   },
-  "joins the texts of a sentence"() {
+  "joins the texts of a sentence": () => {
     for (const element of document.querySelectorAll("p, h1, h2, h3, li, button, label")) {
       if (element.translate && !element.querySelector("[translate=no]")) element.normalize();
     }
@@ -56,7 +56,7 @@ async function play(translate) {
   const seen = [];
   for (const [lines, status] of [
     [["put Gates 14 '{\"gate\":16}'"], /^Write succeeded/],
-    [["crash A B C", "get Gates 14 r=3"], /^Read failed/],
+    [["crash A B C", "get Gates 14 r=3"], /^Request failed/],
     [["restart A B C", "get Gates 14"], /^Read succeeded/],
   ]) {
     await show(page, "faults");
