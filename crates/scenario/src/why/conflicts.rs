@@ -151,12 +151,13 @@ impl Inquiry<'_, '_> {
         self.causes_of_failure(&written, failure);
         (self.steps[0], self.ideas) = (first, Vec::new());
         let copies = self.past.copies(write, read.ended);
-        for copy in copies {
-            if matches!(copy.by, protocol::Cause::Write | protocol::Cause::Round) {
-                let nodes = copy.node;
-                let sentence = phrase!("The write was stored on {nodes} nevertheless.", nodes);
-                self.step(copy.at, nodes, sentence);
-            }
+        // If the write has stored copies itself, those of a round are from another request.
+        let has_own = copies.iter().any(|it| it.by == protocol::Cause::Write);
+        let by = if has_own { protocol::Cause::Write } else { protocol::Cause::Round };
+        for copy in copies.iter().filter(|it| it.by == by) {
+            let nodes = copy.node;
+            let sentence = phrase!("The write was stored on {nodes} nevertheless.", nodes);
+            self.step(copy.at, nodes, sentence);
         }
         self.spread(read, &write.stamps, write.began);
     }
@@ -334,7 +335,8 @@ impl Inquiry<'_, '_> {
                 self.steps[0].because([Cause::NotFound]);
                 return;
             }
-            _ if let Some(delete) = acknowledged().next_back() => (
+            // Replication passes on the absence of an item as a delete.
+            _ if let Some(delete) = acknowledged().rfind(|it| !it.sent.client.is_service()) => (
                 phrase!("Of the writes of this item, only deletes had succeeded."),
                 vec![Cause::Request(delete.request)],
             ),

@@ -35,7 +35,9 @@ impl<'a> Inquiry<'_, 'a> {
     /// Adds the steps for a request, and returns the kind of its result.
     pub fn explain(&mut self, course: &Course<'a>) -> Finding {
         let finding = self.by_verdict(course);
-        if course.account.verdict == Verdict::Unknown && !course.is_write() {
+        // An update or a condition reads its item too.
+        let is_transaction = matches!(course.answer, Answer::Transacted(_));
+        if course.account.verdict == Verdict::Unknown && !(is_transaction && course.is_write()) {
             self.steps[0].and(phrase!("Ringscope cannot tell whether this result lacks a write."));
         }
         finding

@@ -385,3 +385,81 @@ fn a_wipe_is_not_blamed_for_an_item_that_was_deleted_before_a_snapshot() {
         wipe B; restart B; run 3s; get T k";
     check(script, &[], &["from before the snapshot"]);
 }
+
+fn why(script: &str) -> String {
+    run(&mut Session::default(), &format!("{script}\nwhy")).unwrap()
+}
+
+#[test]
+fn an_update_admits_that_it_may_lack_the_write_of_another_region() {
+    let script = r#"cluster nodes=4 seed=200746 network=ideal replication=leader partitions=1
+        table T id
+        replicate T us-east-1 eu-west-1
+        put T k '{"v":0,"g":"a"}'
+        run 1s
+        pause B
+        put T k '{"v":1,"g":"a"}'
+        link B D loss=100
+        eu-west-1: put T k '{"v":2,"g":"b"}' via=A
+        drop m121
+        update T k 'SET v = 3'"#;
+    let text = why(script);
+    assert!(text.contains("cannot tell whether this result lacks a write"), "{text}");
+}
+
+#[test]
+fn a_failed_write_has_not_stored_the_copies_of_a_later_round() {
+    let script = r#"cluster nodes=3 r=1 w=3 handoff=off anti_entropy=off
+        table T id
+        put T k '{"v":1}'
+        split C
+        delete T k via=A
+        heal
+        put T k '{"v":2}' if='v = 1' via=C
+        run 100ms
+        get T k via=B"#;
+    let text = why(script);
+    assert!(text.contains("The write was stored on A and B nevertheless"), "{text}");
+}
+
+#[test]
+fn replication_deletes_nothing_that_was_never_written() {
+    let script = r#"cluster nodes=5 seed=200605 network=wan vnodes=2 r=2 w=1
+        table T id
+        replicate T us-east-1 eu-west-1
+        put T k '{"v":0,"g":"a"}'
+        run 1s
+        eu-west-1: put T k '{"v":1,"g":"a"}'
+        wipe D
+        restart D
+        get T k via=B
+        get T k consistent=true
+        query T 'id = "k"'
+        put T k '{"v":2,"g":"b"}'
+        run 12s
+        eu-west-1: put T k '{"v":3,"g":"b"}' via=A
+        scan T consistent=true
+        split A oneway=true
+        split E
+        get T j via=A
+        get T k
+        scan T
+        put T j '{"v":4,"g":"a"}'
+        eu-west-1: get T j consistent=true
+        eu-west-1: get T j"#;
+    let text = why(script);
+    assert!(!text.contains("only deletes"), "{text}");
+}
+
+#[test]
+fn a_snapshot_does_not_know_the_writes_that_were_lost_before_it() {
+    let script = r#"table T id
+        clock A skew=5s
+        put T k '{"v":1}' via=A
+        put T k '{"v":2}' via=B
+        snapshot s
+        restore s
+        get T k"#;
+    assert!(why(script).contains("cannot tell"));
+    assert!(!why(&format!("{script}\nrun 6s\nput T k '{{}}'\nget T k")).contains("cannot tell"));
+}

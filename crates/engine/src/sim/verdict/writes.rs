@@ -193,7 +193,7 @@ impl World {
                 self.judge_page(request, asked, page, began)
             }
             _ => match self.judge_item(request, answer, &expected) {
-                Verdict::Fresh if !is_write && self.may_lack_origin(request, &expected) => {
+                Verdict::Fresh if !is_write && self.may_lack_origin(&expected) => {
                     Verdict::Unknown
                 }
                 verdict => verdict,
@@ -217,10 +217,9 @@ impl World {
         }
     }
 
-    /// Whether another region may have had a newer write of an item when the run began.
-    fn may_lack_origin(&self, request: &ClientRequest, expected: &Record) -> bool {
+    /// Whether a newer write of an item may have been lost, or in another region, when the run began.
+    fn may_lack_origin(&self, expected: &Record) -> bool {
         self.origin != Origin::Fresh
-            && self.global_table(request.key.table()).is_some()
             && expected.newest.as_ref().is_none_or(|it| it.request.is_none())
     }
 

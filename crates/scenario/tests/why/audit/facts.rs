@@ -613,6 +613,15 @@ impl Case<'_> {
             return !self.record.entries.iter().filter(is_replication).any(|it| is_stopped(&it));
         }
         let until = self.request.ended.unwrap();
+        // The update of an index is a message of its own, beside those of its write.
+        if !self.has_leaders() && step.sentences[0].english().contains("its index entry") {
+            let is_update = |it: &&Entry| {
+                it.event.kind.message_kind() == Some(MessageKind::Index)
+                    && (step.instant.event..until).contains(&it.event.seq)
+            };
+            let mut updates = self.record.entries.iter().filter(is_update);
+            return !updates.any(|it| is_to_node(it) && is_disturbed(it));
+        }
         let mut own = self.chain.iter().copied().filter(is_write).filter(|it| it.event.seq < until);
         let is_leg = step.sentences.iter().any(|it| it.english().contains("{took}"));
         if is_leg {
