@@ -5,7 +5,7 @@
 //!   component ── action or command ──▶ Driver ──▶ PageSession
 //!       ▲                                │ each animation frame advances virtual time
 //!       ├────────── View, Query ◀────────┤ after an event: virtual DOM, SVG
-//!       └─ a feature's own state ◀───────┘ in each frame: a Feature paints, or proceeds
+//!       └─ a feature's own state ◀───────┘ in each frame: a Service paints, or proceeds
 //! ```
 //!
 //! | module | contents |

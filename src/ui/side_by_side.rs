@@ -17,13 +17,13 @@ use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::views::picture::still;
 use crate::ui::widgets::drawing::save_button;
 use crate::ui::widgets::fields::{chosen_value, options};
-use crate::ui::widgets::hooks::{use_flag, use_size};
+use crate::ui::widgets::hooks::{use_part, use_flag, use_size};
 
 /// Time for the comparison before the browser may paint again, in milliseconds.
 const SLICE_MS: f64 = 12.0;
@@ -37,11 +37,10 @@ pub struct OpenerProps {
     pub draft: UseStateHandle<Draft>,
     /// The configurations that are shown, while the dialog is open.
     pub sides: UseStateHandle<Option<[usize; 2]>>,
-    pub driver: Handle,
 }
 
 #[component]
-pub fn Opener(OpenerProps { draft, sides, driver }: &OpenerProps) -> Html {
+pub fn Opener(OpenerProps { draft, sides }: &OpenerProps) -> Html {
     let open = |preset: Option<Draft>| {
         let (sides, draft) = (sides.setter(), draft.setter());
         Callback::from(move |_: MouseEvent| {
@@ -55,7 +54,7 @@ pub fn Opener(OpenerProps { draft, sides, driver }: &OpenerProps) -> Html {
             <button type="button" id="both-protocols" class="small" onclick={open(Some(Draft::of_protocols()))}>
                 { text!("Dynamo beside DynamoDB") }
             </button>
-            <Dialog draft={draft.clone()} sides={sides.clone()} driver={driver.clone()} />
+            <Dialog draft={draft.clone()} sides={sides.clone()} />
         </div>
     }
 }
@@ -63,7 +62,6 @@ pub fn Opener(OpenerProps { draft, sides, driver }: &OpenerProps) -> Html {
 #[derive(Clone, Properties, PartialEq)]
 pub struct LinkProps {
     pub words: Html,
-    pub driver: Handle,
 }
 
 part!(LINK: fn(LinkProps) -> Html = |props| html! { <LoadedLink ..props /> }, in compare);
@@ -71,29 +69,23 @@ part!(LINK: fn(LinkProps) -> Html = |props| html! { <LoadedLink ..props /> }, in
 /// Words in a lesson that open Dynamo beside DynamoDB. They are plain text until its code has loaded.
 #[component]
 pub fn Link(props: &LinkProps) -> Html {
-    let loaded = use_force_update();
-    use_effect_with((), |()| {
-        wasm_bindgen_futures::spawn_local(async move {
-            LINK.load().await.iter().for_each(|_| loaded.force_update());
-        });
-    });
-    LINK.get().map_or_else(|| props.words.clone(), |draw| draw(props.clone()))
+    use_part(&LINK, true).map_or_else(|| props.words.clone(), |draw| draw(props.clone()))
 }
 
 #[component]
-fn LoadedLink(LinkProps { words, driver }: &LinkProps) -> Html {
+fn LoadedLink(LinkProps { words }: &LinkProps) -> Html {
     let (draft, sides) = (use_state(Draft::of_protocols), use_state_eq(|| None));
     let open = sides.setter();
     html! {
         <>
             <button type="button" class="primary" onclick={move |_| open.set(Some([0, 1]))}>{ words.clone() }</button>
-            <Dialog {draft} {sides} driver={driver.clone()} />
+            <Dialog {draft} {sides} />
         </>
     }
 }
 
 #[component]
-fn Dialog(OpenerProps { draft, sides, driver }: &OpenerProps) -> Html {
+fn Dialog(OpenerProps { draft, sides }: &OpenerProps) -> Html {
     let dialog = use_node_ref();
     use_effect_with((dialog.clone(), sides.is_some()), |(dialog, is_open)| {
         let Some(dialog) = dialog.cast::<HtmlDialogElement>() else { return };
@@ -116,7 +108,7 @@ fn Dialog(OpenerProps { draft, sides, driver }: &OpenerProps) -> Html {
                 }
                 <button type="button" class="icon" aria-label={text!("Close")} onclick={move |_| on_button.set(None)}>{ "✕" }</button>
             </header>
-            if let Some(pair) = **sides { <Runs draft={(**draft).clone()} {pair} driver={driver.clone()} /> }
+            if let Some(pair) = **sides { <Runs draft={(**draft).clone()} {pair} /> }
         </dialog>
     }
 }
@@ -141,7 +133,7 @@ fn choice(
 
 #[autoprops]
 #[component]
-fn Runs(draft: &Draft, pair: &[usize; 2], driver: &Handle) -> Html {
+fn Runs(draft: &Draft, pair: &[usize; 2]) -> Html {
     let filmed = use_state(|| Ok(None));
     let set = filmed.setter();
     use_effect_with((draft.clone(), *pair), move |(draft, pair)| {
@@ -157,7 +149,7 @@ fn Runs(draft: &Draft, pair: &[usize; 2], driver: &Handle) -> Html {
         move || is_wanted.set(false)
     });
     match &*filmed {
-        Ok(Some(both)) => html! { <Player both={Rc::clone(both)} driver={driver.clone()} /> },
+        Ok(Some(both)) => html! { <Player both={Rc::clone(both)} /> },
         Ok(None) => html! { <progress aria-label={text!("Progress of the comparison")} /> },
         Err(error) => html! { <p class="problem" role="alert">{ &error.message }</p> },
     }
@@ -196,7 +188,6 @@ pub fn run_slice(advance: &mut dyn FnMut(u64) -> Result<bool>) -> Result<bool> {
 #[derive(Properties)]
 struct PlayerProps {
     both: Rc<SideBySide>,
-    driver: Handle,
 }
 
 impl PartialEq for PlayerProps {
@@ -206,7 +197,8 @@ impl PartialEq for PlayerProps {
 }
 
 #[component]
-fn Player(PlayerProps { both, driver }: &PlayerProps) -> Html {
+fn Player(PlayerProps { both }: &PlayerProps) -> Html {
+    let driver = &use_driver();
     let (interval, rooms) = (both.interval.0, [use_node_ref(), use_node_ref()]);
     let (frame, is_playing, last) =
         (use_state_eq(|| both.first_look().0 / interval), use_flag(false), both.end.0 / interval);

@@ -1,5 +1,7 @@
 //! Texts by key: localStorage in a browser, or memory.
 
+use std::rc::Rc;
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use ringscope_engine::base::Result;
@@ -28,6 +30,38 @@ pub trait TextStorage {
     /// Returns how many units the storage holds when it is full. `used` are in it now.
     fn limit(&self, _used: usize) -> usize {
         QUOTA
+    }
+}
+
+/// A storage whose clones have the same texts.
+#[derive(Clone)]
+pub struct SharedStorage(Rc<RefCell<dyn TextStorage>>);
+
+impl SharedStorage {
+    pub fn new(storage: impl TextStorage + 'static) -> Self {
+        Self(Rc::new(RefCell::new(storage)))
+    }
+}
+
+impl TextStorage for SharedStorage {
+    fn keys(&self) -> Vec<String> {
+        self.0.borrow().keys()
+    }
+
+    fn read(&self, key: &str) -> Option<String> {
+        self.0.borrow().read(key)
+    }
+
+    fn write(&mut self, key: &str, text: &str) -> Result<()> {
+        self.0.borrow_mut().write(key, text)
+    }
+
+    fn remove(&mut self, key: &str) {
+        self.0.borrow_mut().remove(key);
+    }
+
+    fn limit(&self, used: usize) -> usize {
+        self.0.borrow().limit(used)
     }
 }
 

@@ -78,9 +78,9 @@ impl Build {
         spawn_local(async move {
             let problem = jobs(&work).await.err();
             if work.change(|open| open.shows_result |= problem.is_some()).is_ok() {
-                problem
-                    .into_iter()
-                    .for_each(|it| work.build.state.borrow_mut().problem = Some(it.message));
+                if let Some(error) = problem {
+                    work.build.store.reduce_mut(|state| state.problem = Some(error.message));
+                }
                 work.build.stop();
             }
         });
@@ -99,7 +99,7 @@ impl Work {
     }
 
     fn begin(&self) -> Result<()> {
-        self.build.state.borrow_mut().problem = None;
+        self.build.store.reduce_mut(|state| state.problem = None);
         self.change(|open| {
             open.results.begin(&open.code);
             (open.results.progress, open.aside, open.shows_result) = (Some([0; 2]), None, true);
@@ -157,7 +157,7 @@ impl Work {
 
     /// After the last level, its first attack shows all parts of Dynamo at work.
     fn finale(&self) -> Option<String> {
-        let state = self.build.state.borrow();
+        let state = self.build.store.get();
         let Open { origin, file, .. } = state.open.as_ref()?;
         let case = file
             .attacks

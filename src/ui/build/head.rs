@@ -5,19 +5,19 @@ use yew::prelude::*;
 use super::state::{Aside, Build, Open, State};
 use super::task::EDITOR;
 use super::{on, on_open};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::frame::{Back, Header};
-use crate::ui::widgets::{PanelProps, Slot, popovers};
+use crate::ui::widgets::{PanelContext, Slot, popovers};
 use ringscope_course::lessons::Origin;
 use ringscope_page::address::Activity;
 use ringscope_page::learn::{BUILD, GRADE, HOMEWORK};
 use ringscope_page::text;
 
-pub fn fill(slot: Slot, PanelProps { driver, .. }: &PanelProps) -> Html {
+pub fn fill(slot: Slot, PanelContext { driver, .. }: &PanelContext) -> Html {
     let build = Build::of(driver);
-    let state = build.state.borrow();
+    let state = build.store.get();
     match (slot, &state.open) {
         (Slot::Header, None) => {
             Header { id: "build-title", title: BUILD.label().into(), ..Header::default() }.draw()

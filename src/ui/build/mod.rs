@@ -24,10 +24,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::driver::{Feature, Handle};
+use super::driver::{Service, Handle};
 use super::platform::parts::{Later, part};
 use super::widgets::frame::{self, Enter, Frame};
-use super::widgets::{Draw, Fill, PanelProps};
+use super::widgets::{use_panel, Draw, Fill, PanelProps};
 use crate::base::Result;
 pub use opening::Assigned;
 use ringscope_course::build::playback::Playback;
@@ -39,7 +39,7 @@ use state::{Build, Open};
 pub static FRAME: Frame =
     Frame { activity: Activity::Level, tab: BUILD, panel: &PANEL, slots: &SLOTS, opening: &ENTER };
 
-part!(pub PANEL: Draw = |props| html! { <Panel ..props.clone() /> }, in build);
+part!(pub PANEL: Draw = |panel| html! { <Panel ..panel.props() /> }, in build);
 part!(SLOTS: Fill = head::fill, in build);
 part!(ENTER: Enter = |driver| Box::pin(Build::of(driver).follow_address()), in build);
 part!(
@@ -49,14 +49,15 @@ part!(
 
 #[component]
 fn Panel(props: &PanelProps) -> Html {
-    let (build, driver) = (Build::of(&props.driver), &props.driver);
-    let (shown, is_hidden) = (Rc::clone(&build), props.is_hidden);
+    let panel = &use_panel(props);
+    let (build, driver) = (Build::of(&panel.driver), &panel.driver);
+    let (shown, is_hidden) = (Rc::clone(&build), panel.is_hidden);
     use_effect(move || {
         if !is_hidden {
             shown.take_handover();
         }
     });
-    let state = build.state.borrow();
+    let state = build.store.get();
     match &state.open {
         _ if is_hidden => Html::default(),
         None => map::map(&state, driver),

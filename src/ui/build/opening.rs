@@ -10,7 +10,6 @@ use yew::Callback;
 use super::FRAME;
 use super::state::{Author, Build, Open};
 use crate::base::{Digest, Error, Result, joined};
-use crate::ui::driver::Feature;
 use crate::ui::lessons::course::Index;
 use crate::ui::lessons::{Handover, open_task_id};
 use crate::ui::platform;
@@ -80,7 +79,7 @@ impl Open {
 impl Build {
     /// Opens what the course or a dropped file has handed over, or else what the address names.
     pub fn take_handover(self: Rc<Self>) {
-        let handed = Handover::of(&self.driver).level.take();
+        let handed = Handover::change(&self.driver, |it| it.level.take());
         if handed.is_none()
             && self.followed.borrow().as_ref().is_some_and(|it| it.1 == text::language())
         {
@@ -111,8 +110,8 @@ impl Build {
         }
         // They are in the same file as this code.
         let _ = (super::PANEL.load().await, super::SLOTS.load().await);
-        match Index::of(&self.driver).fetch().await {
-            Ok(course) => self.state.borrow_mut().listed = course.levels().cloned().collect(),
+        match Index::fetch(&self.driver).await {
+            Ok(course) => self.store.reduce_mut(|it| it.listed = course.levels().cloned().collect()),
             Err(error) => return self.leave(Some(error)),
         }
         let own = self.read(|it| {
@@ -178,8 +177,8 @@ impl Build {
                 .map_err(|status| Error::refused(LessonError::unreachable(address, status).what))?;
             return Open::new(origin, text);
         }
-        let (listed, place) =
-            (self.state.borrow().listed.clone(), self.state.borrow().place(&origin));
+        let state = self.store.get();
+        let (listed, place) = (&state.listed, state.place(&origin));
         let place =
             place.ok_or_else(|| Error::not_found(text!("There is no level “{name}”.", name)))?;
         let mut open = Open::new(origin, platform::fetch_text(&listed[place].address()).await?)?;
@@ -253,9 +252,7 @@ impl Build {
             open.results.recall(&open.code);
         }
         open.number = self.generation.get();
-        let mut state = self.state.borrow_mut();
-        (state.open, state.problem) = (Some(open), None);
-        drop(state);
+        self.store.reduce_mut(|state| (state.open, state.problem) = (Some(open), None));
         self.prepare();
         self.driver.open(Destination::Tab(BUILD));
     }
@@ -272,9 +269,7 @@ impl Build {
     }
 
     fn leave(self: &Rc<Self>, problem: Option<Error>) {
-        let mut state = self.state.borrow_mut();
-        (state.open, state.problem) = (None, problem.map(|error| error.message));
-        drop(state);
+        self.store.reduce_mut(|state| (state.open, state.problem) = (None, problem.map(|error| error.message)));
         self.stop();
         self.judge.take();
     }

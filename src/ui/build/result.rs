@@ -6,7 +6,7 @@ use super::stage::Stage;
 use super::state::{Aside, Author, Build, Open, State};
 use super::story::Story;
 use super::{asides, head, on, on_open, on_run, problem};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::lessons::markdown;
 use crate::ui::ring::status::sign;
 use crate::ui::widgets::tone_class;
@@ -38,11 +38,11 @@ pub fn card(open: &Open, state: &State, driver: &Handle) -> Html {
                     if let Some(run) = run { { cause(run, driver) } }
                     if results.runs.len() > 1 { { roles(results, driver) } }
                     if !has_timeline {
-                        <Stage run={run.cloned()} level={level.clone()} has_ring={results.role() == Some(Role::Finale)} driver={driver.clone()} />
+                        <Stage run={run.cloned()} level={level.clone()} has_ring={results.role() == Some(Role::Finale)} />
                     }
                     if let Some(run) = run {
                         if !has_timeline { { selection(run, open, driver) } }
-                        <Story run={run.clone()} level={level.clone()} {has_timeline} driver={driver.clone()} />
+                        <Story run={run.clone()} level={level.clone()} {has_timeline} />
                     }
                 </div>
                 if let Some(run) = run { { controls(run, open, driver) } }

@@ -7,7 +7,7 @@ use yew_autoprops::autoprops;
 
 use super::on_run;
 use crate::base::{NodeId, tenths};
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::platform;
 use crate::ui::widgets::hooks::use_size;
 use crate::ui::widgets::tone_class;
@@ -23,7 +23,8 @@ use ringscope_page::text;
 
 #[autoprops]
 #[component]
-pub fn Stage(run: &Option<Playback>, level: &Rc<Level>, has_ring: bool, driver: &Handle) -> Html {
+pub fn Stage(run: &Option<Playback>, level: &Rc<Level>, has_ring: bool) -> Html {
+    let driver = &use_driver();
     let element = use_node_ref();
     let [width, height] = use_size(&element);
     let room = [width.clamp(200, 900), height.clamp(200, 440)].map(f64::from);

@@ -7,9 +7,10 @@ use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
+use yewdux::Dispatch;
 
 use super::judge::Judge;
-use crate::ui::driver::{Access, Feature};
+use crate::ui::driver::{large_store, OpenActivity, Access, Service};
 use crate::ui::platform;
 use crate::ui::widgets::draft;
 use ringscope_course::build::playback::Playback;
@@ -27,17 +28,17 @@ const RUN_MS: usize = 30_000;
 
 pub struct Build {
     pub driver: Access,
-    pub state: RefCell<State>,
+    pub store: Dispatch<State>,
     /// The address and the language that were followed last.
     pub followed: RefCell<Option<(String, &'static str)>>,
     pub judge: RefCell<Option<Rc<Judge>>>,
     /// Counts the work that was begun or stopped. Results of earlier work are ignored.
     pub generation: Cell<u32>,
-    next_turn: RefCell<Option<Timeout>>,
+    next_turn: Cell<Option<Timeout>>,
     _listener: EventListener,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct State {
     pub listed: Vec<Listed>,
     pub open: Option<Open>,
@@ -45,6 +46,9 @@ pub struct State {
     pub problem: Option<String>,
 }
 
+large_store!(State);
+
+#[derive(Clone)]
 pub struct Open {
     /// Tells this opening from others, each of which has its own editor.
     pub number: u32,
@@ -70,6 +74,7 @@ pub struct Open {
 }
 
 /// Whose code the editor has.
+#[derive(Clone)]
 pub enum Author {
     Reader,
     /// The reader's, for homework. The callback gets the code that has passed.
@@ -124,17 +129,23 @@ impl State {
     }
 }
 
-impl Feature for Build {
+impl Service for Build {
     fn new(driver: Access) -> Self {
         let handle = driver.clone();
         let follow = move |_: &_| spawn_local(Self::of(&handle).follow_address());
         let _listener = EventListener::new(&platform::window(), "popstate", follow);
-        let (state, followed, judge, generation, next_turn) = Default::default();
-        Self { driver, state, followed, judge, generation, next_turn, _listener }
+        let (followed, judge, generation, next_turn) = Default::default();
+        Self { store: driver.store(), driver, followed, judge, generation, next_turn, _listener }
     }
 
+    fn as_activity(self: Rc<Self>) -> Option<Rc<dyn OpenActivity>> {
+        Some(self)
+    }
+}
+
+impl OpenActivity for Build {
     fn is_open_in(&self, tab: Tab) -> bool {
-        tab == BUILD && self.state.borrow().open.is_some()
+        tab == BUILD && self.store.get().open.is_some()
     }
 
     fn has_own_screen(&self) -> bool {
@@ -157,20 +168,19 @@ impl Feature for Build {
 
 impl Build {
     pub fn read<T>(&self, read: impl FnOnce(&Open) -> T) -> Option<T> {
-        self.state.borrow().open.as_ref().map(read)
+        self.store.get().open.as_ref().map(read)
     }
 
     /// Changes the open level, and shows it.
     pub fn change<T>(self: &Rc<Self>, change: impl FnOnce(&mut Open) -> T) -> Option<T> {
-        let result = self.state.borrow_mut().open.as_mut().map(change);
+        let result = self.store.reduce_mut(|state| state.open.as_mut().map(change));
         let turns =
             self.read(|it| it.results.shown().filter(|it| it.is_playing).map(|it| it.turns.len()));
         let (this, waiting) = (Rc::clone(self), self.next_turn.take());
-        self.next_turn.replace(turns.flatten().map(|turns| {
+        self.next_turn.set(turns.flatten().map(|turns| {
             let ms = (RUN_MS / turns.max(1)).clamp(TURN_MS / 5, TURN_MS);
             waiting.unwrap_or_else(|| Timeout::new(ms as u32, move || this.play_turn()))
         }));
-        self.driver.redraw();
         result
     }
 

@@ -11,7 +11,7 @@ use super::on_run;
 use super::stage::arrow_head;
 use crate::base::tenths;
 use crate::protocol::Address;
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver};
 use crate::ui::widgets::hooks::use_size;
 use crate::ui::widgets::tone_class;
 use ringscope_course::build::playback::{Arrow, Playback};
@@ -23,7 +23,8 @@ const NEAR: usize = 100;
 
 #[autoprops]
 #[component]
-pub fn Story(run: &Playback, level: &Rc<Level>, has_timeline: bool, driver: &Handle) -> Html {
+pub fn Story(run: &Playback, level: &Rc<Level>, has_timeline: bool) -> Html {
+    let driver = &use_driver();
     let list = use_node_ref();
     let (scrolled, size) = (list.clone(), use_size(&list));
     use_effect_with((run.turn, has_timeline, Rc::as_ptr(&run.replay), size), move |_| {

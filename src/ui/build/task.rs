@@ -5,7 +5,7 @@ use yew_autoprops::autoprops;
 
 use super::state::{Aside, Author, Build, Open};
 use super::{on, on_open};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::host::controls;
 use crate::ui::lessons::markdown;
 use crate::ui::platform;
@@ -50,7 +50,7 @@ pub fn card(open: &Open, driver: &Handle) -> Html {
             { notices(open, driver) }
             // The list of a student's tasks has this warning.
             if !open.origin.is_task() { { controls::forgotten() } }
-            <Editor storage_key={key.clone()} code={open.code.clone()} marks={marks(open, &advice)} driver={driver.clone()} />
+            <Editor storage_key={key.clone()} code={open.code.clone()} marks={marks(open, &advice)} />
             <ul class="build-advice unmarked" id="build-advice">{ for advice.into_iter().map(advised) }</ul>
             { draft::warning("build-unsaved", &key, "node.js".to_owned()) }
             <div class="steps">
@@ -66,7 +66,8 @@ pub fn card(open: &Open, driver: &Handle) -> Html {
 
 #[autoprops]
 #[component]
-fn Editor(storage_key: &String, code: &String, marks: &String, driver: &Handle) -> Html {
+fn Editor(storage_key: &String, code: &String, marks: &String) -> Html {
+    let driver = &use_driver();
     let follow = driver.on(|driver, code: Option<String>| {
         let Some(code) = code else { return };
         Build::of(driver).change(|open| {

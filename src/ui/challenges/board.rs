@@ -12,7 +12,7 @@ use super::state::Open;
 use crate::ui::driver::Handle;
 use crate::ui::ring::{Mark, legend_keys};
 use crate::ui::views;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::drawing::element;
 use crate::ui::widgets::hooks::use_size;
 use ringscope_course::challenges::picture::Still;
@@ -23,23 +23,23 @@ use ringscope_page::session::{Action, Shows};
 use ringscope_page::text;
 use ringscope_page::views::Kind;
 
-pub fn board(open: &Open, props: &PanelProps) -> Html {
-    let Some(board) = &props.view.scene.board else { return Html::default() };
+pub fn board(open: &Open, panel: &PanelContext) -> Html {
+    let Some(board) = &panel.view.scene.board else { return Html::default() };
     let pictures = match (&open.playing, Kind::named(open.playing.view())) {
-        _ if board.shows == Shows::Diagram => html! { <Diagram ..props.clone() /> },
+        _ if board.shows == Shows::Diagram => html! { <Diagram ..panel.props() /> },
         _ if open.is_in_playground || board.has_secret() => Html::default(),
         (Playing::Game(play), _) => {
-            html! { <>{ comparison(play) }{ votes(&props.view.scene) }{ past(play, &props.driver) }</> }
+            html! { <>{ comparison(play) }{ votes(&panel.view.scene) }{ past(play, &panel.driver) }</> }
         }
-        (Playing::Puzzle(_), Some(kind)) => html! { <views::Alone {kind} panel={props.clone()} /> },
+        (Playing::Puzzle(_), Some(kind)) => html! { <views::Alone {kind} panel={panel.props()} /> },
         (Playing::Puzzle(_), None) => Html::default(),
     };
     html! {
         <>
             { pictures }
-            if let Playing::Puzzle(solving) = &open.playing { { settings(solving, props) } }
+            if let Playing::Puzzle(solving) = &open.playing { { settings(solving, panel) } }
             <div class="steps is-game" role="group" aria-label={text!("Actions")}>
-                { buttons(board, None, &props.driver) }
+                { buttons(board, None, &panel.driver) }
             </div>
         </>
     }

@@ -4,11 +4,11 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::choices::button;
-use super::state::{Challenges, Open};
+use super::state::{ChallengeState, Open};
 use crate::lab::challenge::puzzle::State;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Handle};
 use crate::ui::platform;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::board::{Board, Drawn};
 use crate::ui::widgets::drawing::facts;
 use ringscope_course::challenges::Playing;
@@ -19,8 +19,9 @@ use ringscope_page::session::{Action, Choice};
 
 #[component]
 pub fn Diagram(props: &PanelProps) -> Html {
-    let (driver, root) = (props.driver.clone(), use_node_ref());
-    let (state, is_on, moves) = match &Challenges::of(&driver).state.borrow().open {
+    let panel = &use_panel(props);
+    let (driver, root) = (panel.driver.clone(), use_node_ref());
+    let (state, is_on, moves) = match &driver.get::<ChallengeState>().open {
         Some(Open { playing: Playing::Puzzle(it), .. }) => {
             (Some(it.attempt.state.clone()), it.takes_moves(), it.attempt.moves.len())
         }

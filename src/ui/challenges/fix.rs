@@ -9,7 +9,7 @@ use super::state::Open;
 use crate::lab::Attack;
 use crate::lab::challenge::{Challenge, Remedy, Verdict};
 use crate::sim::ClusterConfig;
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::widgets::fields::{chosen_value, edit, options, unlabelled};
 use ringscope_course::challenges::trial::Trial;
 use ringscope_course::challenges::{Phase, Play, words};
@@ -44,7 +44,7 @@ pub fn fix(play: &Play, open: &Open, driver: &Handle) -> Html {
                 { text!("The same attack runs against your fix, and the computer tries {runs} more.", runs = grouped(RUNS as usize)) }
                 if let Some(most) = challenge.within { { " " }{ text!("Without an attack, requests must take at most {span}.", span = span(most)) } }
             </p>
-            <OwnSettings initial={*play.arena.config()} driver={driver.clone()} />
+            <OwnSettings initial={*play.arena.config()} />
             if let (Some(trial @ Trial { remedy: Remedy::Settings(_), .. }), true) = (&play.trial, is_open) { { verdict(play, trial, driver) } }
         </section>
     }
@@ -79,7 +79,8 @@ pub fn verdict(play: &Play, trial: &Trial, driver: &Handle) -> Html {
 
 #[autoprops]
 #[component]
-fn OwnSettings(initial: &ClusterConfig, driver: &Handle) -> Html {
+fn OwnSettings(initial: &ClusterConfig) -> Html {
+    let driver = &use_driver();
     let config = use_state(|| *initial);
     let ClusterConfig { nodes, n, r, w, modes, .. } = *config;
     let up_to = |most: u16| (1..=most).map(|it| it.to_string()).collect::<Vec<_>>();

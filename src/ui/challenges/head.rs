@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::on;
 use super::state::{ChallengeState, Open};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{OpenActivity, Handle};
 use crate::ui::host::controls;
 use crate::ui::lessons::Handover;
 use crate::ui::widgets::frame::{Back, Header};
@@ -45,7 +45,7 @@ pub fn menu(open: &Open, driver: &Handle) -> Html {
     let text = open.text.clone();
     let edit = driver.on_click(move |driver| {
         popovers::escape_all();
-        Handover::of(driver).edit(Some(&text));
+        Handover::edit(driver, Some(&text));
     });
     html! {
         <>

@@ -4,8 +4,8 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::state::{ChallengeState, Challenges};
-use super::{on, problem};
-use crate::ui::driver::{Feature, Handle};
+use super::{problem};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::frame;
@@ -31,9 +31,9 @@ pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
         driver.open(Destination::Tab(COURSE));
         platform::focus_when_drawn("open-challenges");
     });
-    let export = on(driver, |challenges| {
-        let state = challenges.state.borrow();
-        let table = Record::table(&*state.storage, state.listed.iter().map(Listed::name));
+    let export = driver.on_click(|driver| {
+        let state = driver.get::<ChallengeState>();
+        let table = Record::table(&*platform::text_storage(), state.listed.iter().map(Listed::name));
         let _ = platform::save_file("challenges.csv", table.as_bytes());
     });
     let open = driver.on(|driver, file| spawn_local(Challenges::of(driver).open_file(file)));
@@ -58,9 +58,9 @@ pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
 
 fn card(listed: &Listed, is_next: bool, state: &ChallengeState, driver: &Handle) -> Html {
     let (name, id) = (listed.name().to_owned(), format!("play-{}", listed.name()));
-    let onclick = on(driver, move |it| {
-        it.state.borrow_mut().is_in_course = false;
-        it.choose(Some(name.clone()));
+    let onclick = driver.on_click(move |driver| {
+        driver.store::<ChallengeState>().reduce_mut(|it| it.is_in_course = false);
+        Challenges::of(driver).choose(Some(name.clone()));
     });
     let difficulty = if let Kind::Challenge(it) = listed.kind { it.label() } else { "" };
     let standing = html! { <span class="earned">{ stars(state.record(listed.name())) }<small>{ difficulty }</small></span> };

@@ -15,14 +15,14 @@ mod state;
 
 use yew::prelude::*;
 
-use super::driver::{Feature, Handle};
+use super::driver::{Service, Handle};
 use super::lessons::Handover;
 use super::platform;
 use super::platform::parts::{Later, part};
 use super::widgets::frame::{self, Enter, Frame};
 use super::widgets::goals::goal;
 use super::widgets::hooks::reveal;
-use super::widgets::{Draw, Fill, PanelProps, Slot};
+use super::widgets::{use_panel, Draw, Fill, PanelContext, PanelProps, Slot};
 use ringscope_page::address::{Activity, Destination};
 use ringscope_page::learn::CHALLENGES;
 use ringscope_page::text;
@@ -37,7 +37,7 @@ pub static FRAME: Frame = Frame {
     opening: &ENTER,
 };
 
-part!(pub PANEL: Draw = |props| html! { <Panel ..props.clone() /> }, in challenges);
+part!(pub PANEL: Draw = |panel| html! { <Panel ..panel.props() /> }, in challenges);
 part!(SLOTS: Fill = fill, in challenges);
 part!(ENTER: Enter = |driver| Box::pin(Challenges::of(driver).follow_address()), in challenges);
 part!(
@@ -47,7 +47,7 @@ part!(
 
 /// Opens the challenge that the course has handed over. If its code cannot be fetched, its tab says so.
 pub fn open_for_course(driver: &Handle) {
-    let (driver, Some(name)) = (driver.clone(), Handover::of(driver).of_course.take()) else {
+    let (driver, Some(name)) = (driver.clone(), Handover::change(driver, |it| it.of_course.take())) else {
         return;
     };
     wasm_bindgen_futures::spawn_local(async move {
@@ -58,24 +58,24 @@ pub fn open_for_course(driver: &Handle) {
     });
 }
 
-fn fill(slot: Slot, props: &PanelProps) -> Html {
-    let (challenges, driver) = (Challenges::of(&props.driver), &props.driver);
-    let state = challenges.state.borrow();
+fn fill(slot: Slot, panel: &PanelContext) -> Html {
+    let (state, driver) = (panel.driver.get::<ChallengeState>(), &panel.driver);
     match (slot, &state.open) {
         (Slot::Header, None) => head::of_map(&state),
         (Slot::Header, Some(open)) => head::of_challenge(open, state.is_in_course, driver),
         (Slot::Menu, Some(open)) => head::menu(open, driver),
-        (Slot::Moves(room), Some(_)) => html! { <moves::Moves {room} panel={props.clone()} /> },
-        (Slot::Board, Some(open)) => board::board(open, props),
+        (Slot::Moves(room), Some(_)) => html! { <moves::Moves {room} panel={panel.props()} /> },
+        (Slot::Board, Some(open)) => board::board(open, panel),
         (Slot::Strip | Slot::Drawer, _) | (_, None) => Html::default(),
     }
 }
 
 #[component]
 fn Panel(props: &PanelProps) -> Html {
-    let challenges = Challenges::of(&props.driver);
-    let (shown, focused) = (challenges.clone(), challenges.clone());
-    use_effect_with(props.is_hidden, move |is_hidden| {
+    let panel = &use_panel(props);
+    let challenges = Challenges::of(&panel.driver);
+    let (shown, focused) = (challenges.clone(), challenges);
+    use_effect_with(panel.is_hidden, move |is_hidden| {
         if !is_hidden {
             wasm_bindgen_futures::spawn_local(shown.follow_address());
         }
@@ -84,7 +84,7 @@ fn Panel(props: &PanelProps) -> Html {
         focused.take_file();
         focused.move_focus();
     });
-    let state = challenges.state.borrow();
+    let state = panel.driver.get::<ChallengeState>();
     // The map and all challenges share one element that scrolls.
     use_effect_with(state.open.as_ref().map(|it| (it.origin.name().to_owned(), it.phase)), |_| {
         platform::document()
@@ -92,9 +92,9 @@ fn Panel(props: &PanelProps) -> Html {
             .inspect(|it| it.set_scroll_top(0));
     });
     match &state.open {
-        _ if props.is_hidden => Html::default(),
-        Some(open) => open::challenge(open, &state, props),
-        None => map::map(&state, &props.driver),
+        _ if panel.is_hidden => Html::default(),
+        Some(open) => open::challenge(open, &state, panel),
+        None => map::map(&state, &panel.driver),
     }
 }
 

@@ -8,7 +8,7 @@ use crate::base::tenths;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::ring::menu::{beside, escape};
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::hooks::use_size;
 use ringscope_course::challenges::picture::Standing;
 use ringscope_page::drawing::geometry::{CENTRE, Rect};
@@ -27,6 +27,7 @@ pub fn Moves(
     /// The element that the ring fills.
     room: &NodeRef,
 ) -> Html {
+    let panel = &use_panel(panel);
     let (size, scene, driver) = (use_size(room), &panel.view.scene, &panel.driver);
     use_effect_with(scene.selected.clone(), |selected| {
         let is_open = selected.is_some() && focus(".challenge-moves [data-choice]");

@@ -12,12 +12,12 @@ use crate::lab::challenge::{Game, StepState};
 use crate::ui::driver::Handle;
 use crate::ui::host::controls;
 use crate::ui::lessons::markdown;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use ringscope_course::challenges::{Phase, Play, Playing, words};
 use ringscope_page::text;
 
-pub fn challenge(open: &Open, state: &ChallengeState, props: &PanelProps) -> Html {
-    let (driver, was_won, is_task) = (&props.driver, open.stars.is_broken, open.origin.is_task());
+pub fn challenge(open: &Open, state: &ChallengeState, panel: &PanelContext) -> Html {
+    let (driver, was_won, is_task) = (&panel.driver, open.stars.is_broken, open.origin.is_task());
     let is_done = open.phase == Phase::Done;
     html! {
         <div class="lesson challenge" key={open.origin.name()}>
@@ -29,7 +29,7 @@ pub fn challenge(open: &Open, state: &ChallengeState, props: &PanelProps) -> Htm
             }
             { problem(state) }
             if !is_task { { controls::unsaved(&open.query()) } }
-            if props.view.scene.board.is_none() {
+            if panel.view.scene.board.is_none() {
                 <button type="button" class="primary" id="continue-challenge" onclick={on(driver, |it| it.change(|_| Ok(())))}>
                     { text!("Show the challenge on the ring") }
                 </button>
@@ -46,7 +46,7 @@ pub fn challenge(open: &Open, state: &ChallengeState, props: &PanelProps) -> Htm
             if is_done { { markdown(&open.texts.debriefing, driver) } }
             { match &open.playing {
                 Playing::Game(play) => game(play, open, driver),
-                Playing::Puzzle(solving) => puzzle(solving, open, was_won, props),
+                Playing::Puzzle(solving) => puzzle(solving, open, was_won, panel),
             } }
             if !is_task {
                 <p class="hint is-presented-only">{ text!("Press a to show the solution.") }</p>

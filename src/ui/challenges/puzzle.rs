@@ -10,27 +10,27 @@ use super::{goal, tips};
 use crate::lab::challenge::puzzle::Control;
 use crate::ui::driver::Handle;
 use crate::ui::lessons::markdown;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use ringscope_course::challenges::Solving;
 use ringscope_course::challenges::replay::Progress;
 use ringscope_page::session::{Action, Choice};
 use ringscope_page::text;
 
-pub fn puzzle(solving: &Solving, open: &Open, was_won: bool, props: &PanelProps) -> Html {
-    let progress = props.driver.ask(solving);
+pub fn puzzle(solving: &Solving, open: &Open, was_won: bool, panel: &PanelContext) -> Html {
+    let progress = panel.driver.ask(solving);
     let section = |(at, id): (usize, &str)| {
         let (title, is_locked) = (text!("Task {number}", number = at + 1), at == 1 && !was_won);
         html! {
             if at == solving.at {
                 <section id="challenge-task" tabindex="-1">
                     <h4>{ title }{ " " }<span id="score">{ progress.score.clone() }</span></h4>
-                    { task(solving, &progress, open, &props.driver) }
+                    { task(solving, &progress, open, &panel.driver) }
                 </section>
             } else {
                 <section class={classes!("is-closed", is_locked.then_some("is-locked"))}>
                     <h4>{ title }</h4>
                     if at == 1 { <span>{ text!("Solve it in par, the best known score, for the third star.") }</span> }
-                    if !is_locked { { button(&Choice::new(id, text!("Open"), true), None, &props.driver) } }
+                    if !is_locked { { button(&Choice::new(id, text!("Open"), true), None, &panel.driver) } }
                 </section>
             }
         }
@@ -61,8 +61,8 @@ fn task(solving: &Solving, progress: &Progress, open: &Open, driver: &Handle) ->
 }
 
 /// The controls that are no moves on nodes, and the writes over time if a goal is about their pauses.
-pub fn settings(solving: &Solving, props: &PanelProps) -> Html {
-    let Progress { pauses, is_played, .. } = props.driver.ask(solving);
+pub fn settings(solving: &Solving, panel: &PanelContext) -> Html {
+    let Progress { pauses, is_played, .. } = panel.driver.ask(solving);
     // Controls that turn grey would give the verdict away.
     let is_on = solving.takes_moves() || !is_played;
     let controls = solving.controls_of(false).into_iter();
@@ -70,7 +70,7 @@ pub fn settings(solving: &Solving, props: &PanelProps) -> Html {
         <div class={classes!("puzzle-settings", solving.prefers_view().then_some("prefers-view"))}>
             { for solving.quorums().map(overlap) }
             { for writes(&pauses, solving.attempt.world().now().0) }
-            { for controls.map(|(it, chosen)| control(it, chosen, is_on, &props.driver)) }
+            { for controls.map(|(it, chosen)| control(it, chosen, is_on, &panel.driver)) }
         </div>
     }
 }

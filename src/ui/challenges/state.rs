@@ -1,18 +1,19 @@
 //! Fetches challenges, keeps the open one in the session, and stores the stars. The address says which
 //! one is open, except in a frame, whose history belongs to its host.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell};
 use std::rc::Rc;
 
 use gloo::events::EventListener;
 use gloo::file::File;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
+use yewdux::Dispatch;
 
 use super::FRAME;
 use crate::base::{Error, Result, joined};
 use crate::lab::challenge::{self, Remedy, Texts};
-use crate::ui::driver::{Access, Feature};
+use crate::ui::driver::{large_store, OpenActivity, Routine, Access, Service};
 use crate::ui::lessons::course::Index;
 use crate::ui::lessons::{Handover, OpenTask, open_task_id};
 use crate::ui::platform::background::Background;
@@ -29,7 +30,6 @@ use ringscope_page::load::background::Task;
 use ringscope_page::load::defence::Report;
 use ringscope_page::session::{Action, Cue};
 use ringscope_page::share::own_text;
-use ringscope_page::storage::TextStorage;
 use ringscope_page::text;
 use ringscope_page::views::Kind;
 
@@ -38,16 +38,17 @@ const HALT_MS: f64 = 1_200.0;
 
 pub struct Challenges {
     driver: Access,
-    pub state: RefCell<ChallengeState>,
+    store: Dispatch<ChallengeState>,
+    /// The adversary, while it attacks a fix.
+    background: Cell<Option<Background>>,
     /// The query and the language that were followed last.
-    followed: RefCell<Option<(String, &'static str)>>,
+    followed: Cell<Option<(String, &'static str)>>,
     /// The element that gets the focus once it is drawn.
     focus: Cell<Option<&'static str>>,
-    /// Whether a watched run stays at a move.
-    halts: Cell<bool>,
     _listener: EventListener,
 }
 
+#[derive(Clone, Default)]
 pub struct ChallengeState {
     pub listed: Vec<Listed>,
     pub open: Option<Open>,
@@ -55,11 +56,15 @@ pub struct ChallengeState {
     pub is_in_course: bool,
     /// Why the last action has failed, line by line.
     pub problem: Option<String>,
-    pub storage: Box<dyn TextStorage>,
+    /// Whether a watched run stays at a move.
+    halts: bool,
     /// The branch of the player's own cluster.
     own: Option<share::LeftCluster>,
 }
 
+large_store!(ChallengeState);
+
+#[derive(Clone)]
 pub struct Open {
     pub origin: Origin,
     /// The name under which its stars are stored, if they are.
@@ -77,7 +82,6 @@ pub struct Open {
     /// The fixes that have a verdict, and whether each has held.
     pub tried: Vec<(Remedy, bool)>,
     awaits_verdict: bool,
-    background: Option<Background>,
 }
 
 impl Open {
@@ -100,39 +104,51 @@ impl Open {
     }
 }
 
-impl Feature for Challenges {
+impl Service for Challenges {
     fn new(driver: Access) -> Self {
         let handle = driver.clone();
         let listener = EventListener::new(&platform::window(), "popstate", move |_| {
             spawn_local(Self::of(&handle).follow_address());
         });
-        let (listed, open, is_in_course, problem, own, followed, focus, halts) = Default::default();
-        let storage = platform::text_storage();
-        let state =
-            RefCell::new(ChallengeState { listed, open, is_in_course, problem, storage, own });
-        Self { driver, state, followed, focus, halts, _listener: listener }
+        let (background, followed, focus) = Default::default();
+        Self { store: driver.store(), driver, background, followed, focus, _listener: listener }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+
+    fn as_activity(self: Rc<Self>) -> Option<Rc<dyn OpenActivity>> {
+        Some(self)
+    }
+}
+
+impl Routine for Challenges {
     fn before_view(&self) {
-        let mut state = self.state.borrow_mut();
-        self.play_on(&mut state);
-        self.reward(&mut state);
+        if self.store.get().open.is_some() {
+            self.store.reduce_mut(|state| {
+                self.play_on(state);
+                self.reward(state);
+            });
+        }
     }
+}
 
+impl OpenActivity for Challenges {
     fn is_open_in(&self, tab: Tab) -> bool {
-        tab == CHALLENGES && self.state.borrow().open.is_some()
+        tab == CHALLENGES && self.store.get().open.is_some()
     }
 
     fn has_own_screen(&self) -> bool {
-        self.state.borrow().open.as_ref().is_some_and(|it| !it.is_in_playground)
+        self.store.get().open.as_ref().is_some_and(|it| !it.is_in_playground)
     }
 
     fn title(&self) -> Option<String> {
-        Some(self.state.borrow().open.as_ref()?.texts.title.clone())
+        Some(self.store.get().open.as_ref()?.texts.title.clone())
     }
 
     fn source(&self) -> Option<(Origin, String)> {
-        self.state.borrow().open.as_ref().map(|it| (it.origin.clone(), it.text.clone()))
+        self.store.get().open.as_ref().map(|it| (it.origin.clone(), it.text.clone()))
     }
 
     fn switch_screen(self: Rc<Self>) {
@@ -144,7 +160,7 @@ impl Feature for Challenges {
     }
 
     fn take_cue(self: Rc<Self>, cue: Cue) {
-        let fix = self.state.borrow().open.as_ref().and_then(|open| match &open.playing {
+        let fix = self.store.get().open.as_ref().and_then(|open| match &open.playing {
             Playing::Game(play) if open.task.is_none() => play.fix_on(cue),
             _ => None,
         });
@@ -163,7 +179,7 @@ impl Feature for Challenges {
 impl ChallengeState {
     pub fn record(&self, name: &str) -> Record {
         let Some(Open { task: Some(task), .. }) = &self.open else {
-            return Record::read(&*self.storage, name);
+            return Record::read(&*platform::text_storage(), name);
         };
         let stars = (task.progress)().goals;
         Record::of(|star| stars.get(star) == Some(&true))
@@ -188,7 +204,7 @@ impl ChallengeState {
             }
         } else if let Some(open) = &self.open
             && let Some(id) = &open.id
-            && !record.add_to(&mut *self.storage, id.name())
+            && !record.add_to(&mut *platform::text_storage(), id.name())
         {
             self.problem =
                 Some(text!("Your stars were not saved: the browser's storage is full.").into());
@@ -207,18 +223,15 @@ impl Challenges {
         let Some(Open { playing, .. }) = &mut state.open else { return };
         let choice = self.driver.session_mut().take_choice();
         let (proofs, view) = (playing.proofs(), Kind::named(playing.view()));
-        let may_proceed = self.is_shown() && !self.halts.get();
+        let may_proceed = self.is_shown() && !state.halts;
         match (&mut *playing, &choice) {
             (playing, Some(choice)) => playing.choose(choice),
             (Playing::Game(play), None) if may_proceed && !play.is_at_rest() => {
                 if play.proceed() {
-                    let (driver, ms) =
-                        (self.driver.clone(), HALT_MS / self.driver.session().pace.speed.factor());
-                    self.halts.set(true);
-                    platform::after(ms as u32, move || {
-                        Self::of(&driver).halts.set(false);
-                        driver.redraw();
-                    });
+                    let (store, ms) =
+                        (self.store.clone(), HALT_MS / self.driver.session().pace.speed.factor());
+                    state.halts = true;
+                    platform::after(ms as u32, move || store.reduce_mut(|it| it.halts = false));
                 }
             }
             _ => return,
@@ -280,12 +293,11 @@ impl Challenges {
 
     /// Changes the open challenge, and shows it.
     pub fn change(&self, change: impl FnOnce(&mut Open) -> Result<()>) {
-        let mut state = self.state.borrow_mut();
-        state.problem =
-            state.open.as_mut().and_then(|open| change(open).err()).map(|it| it.message);
-        self.show(&mut state);
-        drop(state);
-        self.driver.redraw();
+        self.store.reduce_mut(|state| {
+            state.problem =
+                state.open.as_mut().and_then(|open| change(open).err()).map(|it| it.message);
+            self.show(state);
+        });
     }
 
     pub fn move_focus(&self) {
@@ -301,8 +313,8 @@ impl Challenges {
         }
         // It is in the same file as this code.
         let _ = super::SLOTS.load().await;
-        match Index::of(&self.driver).fetch().await {
-            Ok(course) => self.state.borrow_mut().listed = course.challenges().cloned().collect(),
+        match Index::fetch(&self.driver).await {
+            Ok(course) => self.store.reduce_mut(|it| it.listed = course.challenges().cloned().collect()),
             Err(error) => {
                 self.followed.take();
                 return self.leave(Some(error));
@@ -311,7 +323,7 @@ impl Challenges {
         match FRAME.named() {
             Some(name) => {
                 let last = progress::last(&*platform::text_storage());
-                self.state.borrow_mut().is_in_course = last.as_ref() == Some(&name);
+                self.store.reduce_mut(|it| it.is_in_course = last.as_ref() == Some(&name));
                 self.fetch(&name, moves_of_query(&platform::query())).await;
             }
             None => self.leave(None),
@@ -342,15 +354,15 @@ impl Challenges {
     pub async fn open_in_course(self: Rc<Self>, name: String) {
         // Otherwise the panel would do this when it is first shown, and close the challenge.
         Rc::clone(&self).follow_address().await;
-        self.state.borrow_mut().is_in_course = true;
+        self.store.reduce_mut(|it| it.is_in_course = true);
         self.choose(Some(name));
     }
 
     /// Returns to the list, to the course, or to the assignment.
     pub fn close(self: &Rc<Self>) {
         let home =
-            self.state.borrow().open.as_ref().and_then(|open| Some(open.task.as_ref()?.home));
-        let is_in_course = std::mem::take(&mut self.state.borrow_mut().is_in_course);
+            self.store.get().open.as_ref().and_then(|open| Some(open.task.as_ref()?.home));
+        let is_in_course = self.store.reduce_mut(|it| std::mem::take(&mut it.is_in_course));
         let Some(home) = home.or(is_in_course.then_some(COURSE)) else { return self.choose(None) };
         if home == COURSE {
             self.add_entry(None);
@@ -389,7 +401,7 @@ impl Challenges {
                 );
             }
             let origin = Origin::of(name)?;
-            let listed = self.state.borrow().listed.iter().find(|it| it.name() == name).cloned();
+            let listed = self.store.get().listed.iter().find(|it| it.name() == name).cloned();
             let address = match (&origin, listed) {
                 (_, Some(listed)) => listed.address(),
                 (Origin::Own(_), _) => {
@@ -404,8 +416,8 @@ impl Challenges {
 
     /// Opens a file that was dropped onto the page, or written in the editor. It waits for the list.
     pub fn take_file(self: &Rc<Self>) {
-        if !self.state.borrow().listed.is_empty()
-            && let Some((origin, text)) = Handover::of(&self.driver).challenge.take()
+        if !self.store.get().listed.is_empty()
+            && let Some((origin, text)) = Handover::change(&self.driver, |it| it.challenge.take())
         {
             let this = Rc::clone(self);
             spawn_local(async move {
@@ -430,7 +442,7 @@ impl Challenges {
             challenge::File::parse(&text).map_err(|all| Error::invalid(joined(all, "\n")))?;
         let (texts, mut playing) = (file.texts().clone(), Playing::new(file)?);
         let id = origin.is_kept().then(|| open_task_id(&origin, &texts.title));
-        let stars = self.state.borrow().record_of(id.as_ref());
+        let stars = self.store.get().record_of(id.as_ref());
         if matches!(playing, Playing::Puzzle(_)) && stars.is_par && !stars.is_fixed {
             playing.choose("second");
             platform::when_drawn(|| {
@@ -439,7 +451,7 @@ impl Challenges {
         }
         let watched = moves.map_or(Ok(()), |moves| playing.watch(&moves));
         let view = Kind::named(playing.view());
-        self.state.borrow_mut().open = Some(Open {
+        let open = Open {
             origin,
             id,
             task: None,
@@ -452,8 +464,9 @@ impl Challenges {
             phase: Phase::Playing,
             tried: Vec::new(),
             awaits_verdict: false,
-            background: None,
-        });
+        };
+        self.background.take();
+        self.store.reduce_mut(|state| state.open = Some(open));
         self.change(|_| watched);
         Views::of(&self.driver).choose(view);
         self.driver.open(Destination::Tab(CHALLENGES));
@@ -462,16 +475,17 @@ impl Challenges {
 
     /// Returns to the list, and to the player's own cluster.
     fn leave(&self, problem: Option<Error>) {
-        let (mut state, mut session) = (self.state.borrow_mut(), self.driver.session_mut());
-        let own = state.own.take().filter(|_| session.board().is_some());
-        (state.open, state.problem) = (None, problem.map(|error| error.message));
-        own.iter().for_each(|own| own.show(&mut session));
-        session.clear_board();
-        drop((state, session));
-        match own {
-            Some(_) => Views::of(&self.driver).choose(None),
-            None => self.driver.redraw(),
+        let own = self.store.reduce_mut(|state| {
+            (state.open, state.problem) = (None, problem.map(|error| error.message));
+            state.own.take()
+        });
+        self.background.take();
+        let mut session = self.driver.session_mut();
+        if let Some(own) = own.filter(|_| session.board().is_some()) {
+            own.show(&mut session);
+            Views::of(&self.driver).choose(None);
         }
+        session.clear_board();
     }
 
     /// Lets the adversary attack a fix.
@@ -481,7 +495,7 @@ impl Challenges {
             let read = |bytes: Vec<u8>| {
                 postcard::from_bytes(&bytes).map_err(|it| Error::invalid(it.to_string()))
             };
-            this.report(bytes.and_then(read));
+            this.store.reduce_mut(|state| this.report(state, bytes.and_then(read)));
         });
         self.change(|open| {
             let Playing::Game(play) = &mut open.playing else { return Ok(()) };
@@ -492,14 +506,13 @@ impl Challenges {
             let task = Task::Defend { challenge: open.text.clone(), remedy: remedy.clone() };
             play.try_fix(remedy)?;
             let is_open = play.trial.as_ref().is_some_and(|it| it.verdict.is_none());
-            open.background = is_open.then(|| Background::start(&task, on_report));
+            self.background.set(is_open.then(|| Background::start(&task, on_report)));
             open.awaits_verdict = true;
             Ok(())
         });
     }
 
-    fn report(&self, report: Result<Report>) {
-        let mut state = self.state.borrow_mut();
+    fn report(&self, state: &mut ChallengeState, report: Result<Report>) {
         state.problem = report.as_ref().err().map(|error| error.message.clone());
         if let Some(Open { playing: Playing::Game(play), stars, .. }) = &mut state.open
             && let (Some(trial), Ok(report)) = (&mut play.trial, report)
@@ -508,14 +521,12 @@ impl Challenges {
             let is_fixed = stars.is_broken && trial.holds() == Some(true);
             // Otherwise the status changes with the next turn.
             if trial.verdict.is_some() && play.is_at_rest() && self.is_shown() {
-                self.show(&mut state);
+                self.show(state);
             }
             // The player may leave before the repeated attack has ended.
             if is_fixed {
                 state.add(Record { is_fixed, ..Record::default() });
             }
         }
-        drop(state);
-        self.driver.redraw();
     }
 }

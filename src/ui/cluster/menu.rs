@@ -13,7 +13,7 @@ use crate::ui::widgets::fields::{
     attempt_then, chosen, edit, list, problem, typed_value, unlabelled,
 };
 use crate::ui::widgets::hooks::{use_message, use_text};
-use crate::ui::widgets::{PanelProps, popovers};
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps, popovers};
 use ringscope_engine::protocol::{Capability, ReplicationMode};
 use ringscope_page::session::{Action, PageSession, cursor};
 use ringscope_page::{later, text};
@@ -33,13 +33,14 @@ const FIELDS: [(&str, &str); 7] = [
 type Values = [String; FIELDS.len()];
 
 /// With its key, the form begins again with the settings of each new cluster.
-pub fn of_running_cluster(props: &PanelProps) -> Html {
-    html! { <ClusterMenu key={props.driver.ask(cursor).cluster} ..props.clone() /> }
+pub fn of_running_cluster(panel: &PanelContext) -> Html {
+    html! { <ClusterMenu key={panel.driver.ask(cursor).cluster} ..panel.props() /> }
 }
 
 #[component]
 fn ClusterMenu(props: &PanelProps) -> Html {
-    let (view, driver) = (&props.view, &props.driver);
+    let panel = &use_panel(props);
+    let (view, driver) = (&panel.view, &panel.driver);
     let default = view.config;
     let values = use_state(|| {
         let ClusterConfig { nodes, vnodes, n, r, w, seed, .. } = default;

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use super::platform::parts::part;
 use super::widgets::{Draw, PlacePanels, TabPanel};
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::result_strip::strip;
 use ringscope_page::session::forecast::title;
 use ringscope_page::shell::view::View;
@@ -31,22 +31,20 @@ pub static PANELS: PlacePanels = PlacePanels {
 };
 
 part!(
-    NODES: Draw = |props| html! { if !props.is_hidden { <nodes::NodesPanel ..props.clone() /> } },
-    in cluster
+    NODES: Draw = |panel| html! { if !panel.is_hidden { <nodes::NodesPanel ..panel.props() /> } }, in cluster
 );
-part!(FAULTS: Draw = |props| html! { <faults::FaultsPanel ..props.clone() /> }, in cluster);
+part!(FAULTS: Draw = |panel| html! { <faults::FaultsPanel ..panel.props() /> }, in cluster);
 part!(
-    SETTINGS: Draw = |props| html! { if !props.is_hidden { { settings::settings(props) } } },
-    in cluster
+    SETTINGS: Draw = |panel| html! { if !panel.is_hidden { { settings::settings(panel) } } }, in cluster
 );
-part!(OWN_RING: Draw = |props| html! { <own_ring::OwnRingPanel ..props.clone() /> }, in own_ring);
+part!(OWN_RING: Draw = |panel| html! { <own_ring::OwnRingPanel ..panel.props() /> }, in own_ring);
 part!(pub MENU: Draw = menu::of_running_cluster, in cluster);
 
 /// Number of faults that are named. The Faults tab lists all of them.
 const MAX_NAMED: usize = 3;
 
-fn result(props: &PanelProps) -> Html {
-    strip(&cluster(&props.view), None, Html::default())
+fn result(panel: &PanelContext) -> Html {
+    strip(&cluster(&panel.view), None, Html::default())
 }
 
 /// Describes a change of the ring in progress, or else the active faults, or else the latest change.

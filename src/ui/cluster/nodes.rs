@@ -12,7 +12,7 @@ use crate::sim::NodeStatus;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::ring::{PARTITION, state_words};
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::links::node_link;
 use ringscope_page::cluster::faults::suspicion_words;
 use ringscope_page::cluster::stored::{Stored, StoredOn};
@@ -26,13 +26,14 @@ use ringscope_page::text::number;
 
 #[component]
 pub fn NodesPanel(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, .. } = props;
+    let panel = &use_panel(props);
+    let PanelContext { view, driver, .. } = panel;
     let _names = view.scene.names.apply();
     let partition = |_: MouseEvent| platform::tell(PARTITION);
     html! {
         <>
             { nodes(view, driver) }
-            <ElasticSection view={view.clone()} driver={driver.clone()}>
+            <ElasticSection view={view.clone()}>
                 <button type="button" id="partition" onclick={partition}
                     title={text!("Drag a line across the ring. The Faults tab has a form for the same.")}>
                     { text!("Partition network") }

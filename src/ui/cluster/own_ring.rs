@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::base::Result;
 use crate::scenario::{parse, quoted};
-use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::platform;
 use crate::ui::share::CopyBlock;
 use crate::ui::views::Views;
@@ -15,7 +15,7 @@ use crate::ui::views::picture::take_offer;
 use crate::ui::widgets::fields::{check, edit, problem, typed, typed_value};
 use crate::ui::widgets::hooks::{use_flag, use_message, use_text};
 use crate::ui::widgets::links::letters;
-use crate::ui::widgets::{PanelProps, draft, manual};
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps, draft, manual};
 use ringscope_page::cluster::own_ring::OwnRing;
 use ringscope_page::drawing::picture::Offer;
 use ringscope_page::figure::markup::{Markup, markup_of_ring};
@@ -29,29 +29,17 @@ const CREATED: &str = "ringscope/own-ring/created";
 
 type Created = (OwnRing, Vec<String>);
 
-/// Gives names to the nodes of the session.
-struct Names(Access);
-
-impl Feature for Names {
-    fn new(driver: Access) -> Self {
-        Self(driver)
+/// A snapshot has no names, nor has a link or a saved cluster of version 0.7.
+fn lend_names_of_last_ring(driver: &Handle) {
+    if let Some((own, _)) = stored::<Created>(CREATED) {
+        driver.change(|session| own.lend_names(session));
     }
 }
 
-impl Names {
-    /// A snapshot has no names, nor has a link or a saved cluster of version 0.7.
-    fn lend_those_of_last_ring(&self) {
-        if let Some((own, _)) = stored::<Created>(CREATED) {
-            own.lend_names(&mut self.0.session_mut());
-            self.0.redraw_soon();
-        }
-    }
-
-    fn add_node(&self, position: &str, name: &str) -> Result<()> {
-        let (line, _) = parse(&format!("add at={}", quoted(position.trim())))?;
-        self.0.session_mut().name_next_node(name)?;
-        self.0.run(&line)
-    }
+fn add_node(driver: &Handle, position: &str, name: &str) -> Result<()> {
+    let (line, _) = parse(&format!("add at={}", quoted(position.trim())))?;
+    driver.change(|session| session.name_next_node(name))?;
+    driver.run(&line)
 }
 
 fn stored<T: DeserializeOwned>(key: &str) -> Option<T> {
@@ -80,12 +68,12 @@ fn created(driver: &Handle) -> Option<Created> {
 
 #[component]
 pub fn OwnRingPanel(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, .. } = props;
+    let panel = &use_panel(props);
+    let PanelContext { view, driver, .. } = panel;
     let exercise = use_state(|| {
         stored(FORM).or_else(|| Some(created(driver)?.0)).unwrap_or_else(OwnRing::example)
     });
-    let names = Names::of(driver);
-    use_effect_with((), move |()| names.lend_those_of_last_ring());
+    use_effect_with(driver.clone(), lend_names_of_last_ring);
     let error = use_message();
     if view.live.is_some() {
         return html! { <p class="hint">{ text!("The cluster of a server cannot be replaced here.") }</p> };
@@ -118,7 +106,7 @@ pub fn OwnRingPanel(props: &PanelProps) -> Html {
                 </div>
                 { problem("own-problem", error.as_ref()) }
             </form>
-            if view.scene.lists.ring().positions().is_some() && !props.is_hidden { <NumberedRing ..props.clone() /> }
+            if view.scene.lists.ring().positions().is_some() && !panel.is_hidden { <NumberedRing ..panel.props() /> }
         </>
     }
 }
@@ -131,7 +119,7 @@ fn create(
     let (driver, exercise, error) = (driver.clone(), exercise.clone(), error.setter());
     Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
-        let offer = exercise.prepare(&mut Names::of(&driver).0.session_mut());
+        let offer = driver.change(|session| exercise.prepare(session));
         let error = error.clone();
         if offer.is_ok() {
             store(CREATED, &(&exercise, [""; 0]));
@@ -151,12 +139,13 @@ async fn show(driver: Handle, offer: Result<Offer>) -> Result<()> {
 }
 
 #[component]
-fn NumberedRing(PanelProps { view, driver, .. }: &PanelProps) -> Html {
+fn NumberedRing(props: &PanelProps) -> Html {
+    let PanelContext { view, driver, .. } = &use_panel(props);
     let (position, name, error) = (use_text(""), use_text(""), use_message());
     let add = {
         let (position, name, error) = (position.clone(), name.clone(), error.setter());
         driver.on(move |driver, _: SubmitEvent| {
-            let added = Names::of(driver).add_node(&position, &name);
+            let added = add_node(driver, &position, &name);
             if added.is_ok() {
                 name.set(String::new());
                 Views::of(driver).choose(Some(Kind::Keys));

@@ -11,7 +11,7 @@ use crate::base::{Error, Result};
 use crate::protocol::Capability;
 use crate::ring::ChangeStage;
 use crate::scenario::{Line, parse};
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver};
 use crate::ui::widgets::fields::{chosen, list, node_choices, problem, typed};
 use crate::ui::widgets::hooks::{reveal, use_text};
 use ringscope_page::cluster::ownership::{ChangeInProgress, OwnershipChanges, PlanOf};
@@ -33,12 +33,12 @@ pub struct Choice {
 #[autoprops]
 #[component]
 pub fn Choices(
-    driver: &Handle,
     choices: &Vec<Choice>,
     /// Further buttons in the same row.
     #[prop_or_default]
     children: &Html,
 ) -> Html {
+    let driver = &use_driver();
     // The chosen command with its forecast, or why it cannot run.
     let chosen = use_state_eq(|| None::<Result<(Line, String)>>);
     let choose = |line: &Result<Line>| {
@@ -96,7 +96,6 @@ fn without_forecast() -> String {
 #[component]
 pub fn ElasticSection(
     view: &Rc<View>,
-    driver: &Handle,
     /// Buttons beside the one that adds a node.
     children: &Html,
 ) -> Html {
@@ -132,7 +131,7 @@ pub fn ElasticSection(
     let second = vec![Choice { id: "set-vnodes", label: text!("Set vnodes"), line: count }];
     html! {
         <section class="elastic">
-            <Choices driver={driver.clone()} choices={first}>{ children.clone() }</Choices>
+            <Choices choices={first}>{ children.clone() }</Choices>
             { progress(view) }
             <details class="more">
                 <summary>{ text!("Remove, replace and resize") }</summary>
@@ -141,13 +140,13 @@ pub fn ElasticSection(
                         { text!("Reads and writes continue during the change. To change the weight of a node, select it in the ring.") }
                     </p>
                     { list("changed-node", text!("Node"), &name, node_choices(nodes(), &view.scene.names), chosen(&picked)) }
-                    <Choices driver={driver.clone()} choices={of_node} />
+                    <Choices choices={of_node} />
                     if view.scene.has(Capability::Tokens) {
                         <label>{ text!("Vnodes per node") }
                             <input id="vnodes" inputmode="numeric" value={(*vnodes).clone()}
                                 oninput={typed(&vnodes)} />
                         </label>
-                        <Choices driver={driver.clone()} choices={second} />
+                        <Choices choices={second} />
                     }
                 </div>
             </details>

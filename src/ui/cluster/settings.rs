@@ -9,12 +9,12 @@ use crate::sim::{ClusterConfig, NetworkPreset, Routing};
 use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::widgets::fields::{chosen_value, options, unlabelled};
-use crate::ui::widgets::{PanelProps, popovers};
+use crate::ui::widgets::{PanelContext, popovers};
 use ringscope_page::session::{Action, lines};
 use ringscope_page::text;
 
-pub fn settings(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, .. } = props;
+pub fn settings(panel: &PanelContext) -> Html {
+    let PanelContext { view, driver, .. } = panel;
     let ClusterConfig { routing, coordinator, .. } = view.config;
     let routings = unlabelled([Routing::RoundRobin, Routing::TokenAware, Routing::Healthy]);
     let coordinators = text!(
@@ -23,7 +23,7 @@ pub fn settings(props: &PanelProps) -> Html {
     );
     html! {
         <form class="settings">
-            { replication(props) }
+            { replication(panel) }
             { quorum(&view.config, view.network, driver, "set") }
             if view.live.is_none() { { replicas(view.config.n) } }
             { setting("set", (text!("Routing"), "routing", ""), &routing, routings, driver) }
@@ -43,7 +43,7 @@ pub fn protocol_name(protocol: ReplicationMode) -> &'static str {
 }
 
 /// Names the protocol, and offers a new cluster with the other one. That of a server is not replaced.
-fn replication(PanelProps { view, driver, .. }: &PanelProps) -> Html {
+fn replication(PanelContext { view, driver, .. }: &PanelContext) -> Html {
     let protocol = view.config.modes.replication;
     let offer = |other: &ReplicationMode| {
         let (line, _) = parse(&format!("cluster replication={other} data=airports")).ok()?;

@@ -1,7 +1,5 @@
-//! The fields and buttons of Data's forms, and the state that their handlers share.
+//! The fields and buttons of Data's forms.
 
-use std::cell::RefCell;
-use std::rc::Rc;
 
 use yew::prelude::*;
 
@@ -11,20 +9,6 @@ use crate::ui::widgets::fields::{chosen_value, options, typed_value};
 use ringscope_page::data::items::TYPES;
 use ringscope_page::drawing::picture::Offer;
 use ringscope_page::text;
-
-/// The state of a form, and a way to draw the form again.
-pub struct Shared<T>(pub Rc<RefCell<T>>, pub UseForceUpdateHandle);
-
-impl<T: 'static> Shared<T> {
-    /// Returns an event handler that changes the state.
-    pub fn set<E: 'static>(&self, change: impl Fn(&mut T, E) + 'static) -> Callback<E> {
-        let (state, update) = (Rc::clone(&self.0), self.1.clone());
-        Callback::from(move |event| {
-            change(&mut state.borrow_mut(), event);
-            update.force_update();
-        })
-    }
-}
 
 /// Passes on the text of an `input` or a `textarea`.
 pub fn typed(set: &Callback<String>) -> Callback<InputEvent> {

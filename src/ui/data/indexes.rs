@@ -1,12 +1,13 @@
 //! The tab Indexes: the keys of the current table and of its indexes, and the form for a new index.
 
+use crate::ui::widgets::fields::edit;
 use yew::prelude::*;
 
-use super::controls::{Shared, button, input, offer, remove, select, types};
+use super::controls::{button, input, offer, remove, select, types};
 use super::{Start, no_tables, use_attributes};
 use crate::data::{IndexSchema, KeyAttribute, KeyKind, Projected, TableName, TableSchema};
 use crate::ui::driver::Handle;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use ringscope_page::data::lag::{IndexLag, RegionLag, can_skip_backfill, skip_backfill};
 use ringscope_page::data::table::{
     KEY_KINDS, add_index, current_table, delete_index, guess_key_kind,
@@ -18,12 +19,13 @@ type TypedKeys = [(String, Option<KeyKind>); 2];
 
 #[component]
 pub fn IndexesPanel(props: &PanelProps) -> Html {
-    let driver = &props.driver;
-    let chosen = Shared(use_mut_ref(<[String; 2]>::default), use_force_update());
-    let typed = Shared(use_mut_ref(TypedKeys::default), use_force_update());
-    let schema = driver.ask(current_table).filter(|_| !props.is_hidden);
-    let attributes = use_attributes(props, schema.as_ref());
-    let Some(schema) = schema else { return no_tables(props) };
+    let panel = &use_panel(props);
+    let driver = &panel.driver;
+    let chosen = use_state(<[String; 2]>::default);
+    let typed = use_state(TypedKeys::default);
+    let schema = driver.ask(current_table).filter(|_| !panel.is_hidden);
+    let attributes = use_attributes(panel, schema.as_ref());
+    let Some(schema) = schema else { return no_tables(panel) };
     // In a command, `+` joins the attributes of a key.
     let keys = attributes.iter().filter(|(name, _)| !name.contains('+'));
     let keys: Vec<_> =
@@ -95,11 +97,11 @@ fn index(schema: &TableSchema, index: &IndexSchema, driver: &Handle) -> Html {
 fn of_known_attributes(
     schema: &TableSchema,
     all: &[KeyAttribute],
-    chosen: &Shared<[String; 2]>,
+    chosen: &UseStateHandle<[String; 2]>,
     driver: &Handle,
 ) -> Html {
     let [partition, sort] =
-        chosen.0.borrow().each_ref().map(|name| all.iter().find(|key| *key.name == **name));
+        chosen.each_ref().map(|name| all.iter().find(|key| *key.name == **name));
     let is_new = |key: &&KeyAttribute| {
         let indexed = schema.indexes.iter().flat_map(|index| &index.partition);
         schema.key_attributes().chain(indexed).all(|it| it != *key)
@@ -114,10 +116,10 @@ fn of_known_attributes(
     others.extend(names.iter().filter(|(name, _)| **name != *partition.name));
     let choice = |at: usize, id, label: &str, names| {
         let (name, set) =
-            (keys.get(at).map_or("", |key| &key.name), chosen.set(move |all, name| all[at] = name));
+            (keys.get(at).map_or("", |key| &key.name), edit(chosen, move |all, name| all[at] = name));
         html! { <label>{ label }{ select(id, label, name, names, set) }</label> }
     };
-    let reset = chosen.set(|chosen, ()| *chosen = Default::default());
+    let reset = edit(chosen, |chosen, ()| *chosen = Default::default());
     html! {
         <>
             <div class="pair">
@@ -130,8 +132,8 @@ fn of_known_attributes(
 }
 
 /// The form for a table whose items have no other attribute yet.
-fn of_typed_attributes(schema: &TableSchema, typed: &Shared<TypedKeys>, driver: &Handle) -> Html {
-    let texts = typed.0.borrow().clone();
+fn of_typed_attributes(schema: &TableSchema, typed: &UseStateHandle<TypedKeys>, driver: &Handle) -> Html {
+    let texts = (**typed).clone();
     let known = |name: &str| schema.key_attributes().find(|it| *it.name == *name).map(|it| it.kind);
     let keys = texts.each_ref().map(|(name, kind)| {
         KeyAttribute::new(
@@ -140,12 +142,12 @@ fn of_typed_attributes(schema: &TableSchema, typed: &Shared<TypedKeys>, driver: 
         )
     });
     let row = |at: usize, id: &str, label: &str, hint: &str| {
-        let set_kind = typed.set(move |all, kind: String| {
+        let set_kind = edit(typed, move |all, kind: String| {
             all[at].1 = KEY_KINDS.into_iter().find(|it| it.descriptor() == kind)
         });
         html! {
             <div class="key-row field-and-control">
-                <label>{ label }{ input(id, [label, hint], &texts[at].0, None, typed.set(move |all, name| all[at].0 = name)) }</label>
+                <label>{ label }{ input(id, [label, hint], &texts[at].0, None, edit(typed, move |all, name| all[at].0 = name)) }</label>
                 { select(&format!("{id}-type"), &text!("Type of {name}", name = label), keys[at].kind.descriptor(), &types()[..KEY_KINDS.len()], set_kind) }
             </div>
         }
@@ -159,7 +161,7 @@ fn of_typed_attributes(schema: &TableSchema, typed: &Shared<TypedKeys>, driver: 
                 if given.is_empty() {
                     <button type="button" id="add-index" class="primary" disabled={true}>{ text!("Add index") }</button>
                 } else {
-                    { offer("add-index", "primary", &add_index(schema, given), driver, typed.set(|all, ()| *all = TypedKeys::default())) }
+                    { offer("add-index", "primary", &add_index(schema, given), driver, edit(typed, |all, ()| *all = TypedKeys::default())) }
                 }
             </div>
         </>

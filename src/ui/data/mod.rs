@@ -8,14 +8,14 @@ mod items;
 mod sample;
 mod table;
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yewdux::Store;
 
-use super::driver::{Access, Feature, Handle};
+use super::driver::{Handle};
 use super::platform::parts::part;
-use super::widgets::{Draw, PanelProps, PlacePanels, TabPanel};
+use super::widgets::{Draw, PanelContext, PlacePanels, TabPanel};
 use crate::data::{IndexSchema, KeyKind, TableName, TableSchema};
 use crate::protocol::Answer;
 use crate::ui::widgets::result_strip::strip;
@@ -35,42 +35,37 @@ pub static PANELS: PlacePanels = PlacePanels {
     result,
 };
 
-part!(HEAD: Draw = |props| html! { <table::TableBar ..props.clone() /> }, in data);
-part!(ITEM: Draw = |props| html! { <items::ItemsPanel ..props.clone() /> }, in data);
-part!(INDEXES: Draw = |props| html! { <indexes::IndexesPanel ..props.clone() /> }, in data);
-part!(BACKUPS: Draw = |props| html! { <backups::BackupsPanel ..props.clone() /> }, in data);
-part!(CODE: Draw = |props| html! { <code::CodePanel ..props.clone() /> }, in data);
+part!(HEAD: Draw = |panel| html! { <table::TableBar ..panel.props() /> }, in data);
+part!(ITEM: Draw = |panel| html! { <items::ItemsPanel ..panel.props() /> }, in data);
+part!(INDEXES: Draw = |panel| html! { <indexes::IndexesPanel ..panel.props() /> }, in data);
+part!(BACKUPS: Draw = |panel| html! { <backups::BackupsPanel ..panel.props() /> }, in data);
+part!(CODE: Draw = |panel| html! { <code::CodePanel ..panel.props() /> }, in data);
 
 /// Draws the choice of the table. Its code is in the file of the tabs, which report a failure to load.
-pub fn head(props: &PanelProps) -> Html {
+pub fn head(panel: &PanelContext) -> Html {
     if PANELS.tabs.iter().any(|tab| tab.panel.get().is_some()) && !HEAD.has_failed() {
-        super::widgets::fetch(&HEAD, &props.driver);
+        panel.driver.fetch(&HEAD);
     }
-    HEAD.get().map_or_else(|| html! { <div class="table-bar" /> }, |draw| draw(props))
+    HEAD.get().map_or_else(|| html! { <div class="table-bar" /> }, |draw| draw(panel))
 }
 
 /// What another part of Data wants the tab Items to show next.
+#[derive(Clone, PartialEq)]
 enum Start {
     NewItem,
     /// Find, with a condition for each of these attributes.
     Find(Vec<String>),
 }
 
-struct NextStart(Cell<Option<(TableName, Start)>>);
-
-impl Feature for NextStart {
-    fn new(_: Access) -> Self {
-        Self(Cell::default())
-    }
-}
+#[derive(Default, PartialEq, Store)]
+struct NextStart(Option<(TableName, Start)>);
 
 impl Start {
     /// Opens the tab Items with the current table.
     fn open(self, driver: &Handle) {
         let table = driver.ask(current_table).map(|it| it.name);
-        NextStart::of(driver).0.set(table.map(|table| (table, self)));
+        driver.store().set(NextStart(table.map(|table| (table, self))));
         driver.open(Destination::Tab(data::ITEM));
-        driver.redraw();
     }
 
     /// Find for an index: by its keys, or else also by the table's sort key.
@@ -84,17 +79,17 @@ impl Start {
     }
 }
 
-fn no_tables(props: &PanelProps) -> Html {
-    html! { if !props.is_hidden { <p class="hint">{ text!("This cluster has no tables yet.") }</p> } }
+fn no_tables(panel: &PanelContext) -> Html {
+    html! { if !panel.is_hidden { <p class="hint">{ text!("This cluster has no tables yet.") }</p> } }
 }
 
 /// Returns the attributes of a table. They are read again when a request ends or playback stops.
 #[hook]
 fn use_attributes(
-    props: &PanelProps,
+    panel: &PanelContext,
     schema: Option<&TableSchema>,
 ) -> Rc<Vec<(String, Option<KeyKind>)>> {
-    let PanelProps { view, driver, is_hidden } = props;
+    let PanelContext { view, driver, is_hidden } = panel;
     let ended = view.stories.iter().find(|story| story.over).map(|story| story.request);
     let revision =
         (schema.filter(|_| !is_hidden).cloned(), ended, (!view.moves).then_some(view.events));
@@ -103,13 +98,13 @@ fn use_attributes(
     })
 }
 
-fn result(props: &PanelProps) -> Html {
-    props.view.scene.story.as_ref().map_or_else(Html::default, |story| request(props, story))
+fn result(panel: &PanelContext) -> Html {
+    panel.view.scene.story.as_ref().map_or_else(Html::default, |story| request(panel, story))
 }
 
-fn request(props: &PanelProps, story: &Story) -> Html {
-    let _names = props.view.scene.names.apply();
-    let mut status = props.view.scene.status_of(story);
+fn request(panel: &PanelContext, story: &Story) -> Html {
+    let _names = panel.view.scene.names.apply();
+    let mut status = panel.view.scene.status_of(story);
     status.title.push('.');
     let json = match &story.answer {
         Some((Answer::Read { item: Some(item), .. }, _)) => Some(item.to_json()),
@@ -119,7 +114,7 @@ fn request(props: &PanelProps, story: &Story) -> Html {
         _ => None,
     };
     let request = Selection::Request(story.request);
-    let inspect = props.driver.on_click(move |driver| driver.select(Some(request.clone())));
+    let inspect = panel.driver.on_click(move |driver| driver.select(Some(request.clone())));
     strip(
         &status,
         json,

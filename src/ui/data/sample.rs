@@ -1,80 +1,64 @@
 //! Loads all airports as sample data, on request and with progress.
 
-use std::cell::RefCell;
-use std::rc::Rc;
 
+use crate::ui::driver::Handle;
 use yew::prelude::*;
+use yewdux::Store;
 
 use crate::base::{Error, Result};
-use crate::ui::driver::{Access, Feature};
 use crate::ui::platform;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use ringscope_page::item_loader::{Loader, SAMPLE};
-use ringscope_page::session::Action;
+use ringscope_page::session::{PageSession, Action};
 use ringscope_page::shell::view::Loading;
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;
 
 /// The download of the sample data.
-struct Sample {
-    driver: Access,
-    download: RefCell<Download>,
-}
-
-#[derive(Clone)]
+#[derive(Clone, Default, PartialEq, Store)]
 enum Download {
+    #[default]
     Idle,
     Fetching,
     Failed(String),
 }
 
-impl Feature for Sample {
-    fn new(driver: Access) -> Self {
-        Self { driver, download: RefCell::new(Download::Idle) }
+/// Loads all airports into the current cluster. Existing items are not overwritten.
+fn load(driver: &Handle) {
+    let (download, driver) = (driver.store::<Download>(), driver.clone());
+    if *download.get() == Download::Fetching {
+        return;
     }
+    download.set(Download::Fetching);
+    let cluster = driver.ask(PageSession::cluster);
+    wasm_bindgen_futures::spawn_local(async move {
+        let text = platform::fetch_text(SAMPLE).await;
+        // The user may have opened another cluster during the download. The data is not loaded there.
+        let result = match driver.ask(PageSession::cluster) == cluster {
+            true => text.and_then(|text| driver.change(|session| begin(session, &text))),
+            false => Ok(()),
+        };
+        download.set(result.map_or_else(|it| Download::Failed(it.message), |()| Download::Idle));
+    });
 }
 
-impl Sample {
-    /// Loads all airports into the current cluster. Existing items are not overwritten.
-    fn load(self: Rc<Self>) {
-        if matches!(self.download.replace(Download::Fetching), Download::Fetching) {
-            return;
-        }
-        self.driver.redraw();
-        let cluster = self.driver.session().cluster();
-        wasm_bindgen_futures::spawn_local(async move {
-            let text = platform::fetch_text(SAMPLE).await;
-            // The user may have opened another cluster during the download. The data is not loaded
-            // there.
-            let is_here = self.driver.session().cluster() == cluster;
-            let result = if is_here { text.and_then(|text| self.begin(&text)) } else { Ok(()) };
-            self.download.replace(match result {
-                Ok(()) => Download::Idle,
-                Err(error) => Download::Failed(error.message),
-            });
-            self.driver.redraw();
-        });
+fn begin(session: &mut PageSession, text: &str) -> Result<()> {
+    if session.importer().is_some_and(|importer| !importer.is_over()) {
+        return Err(Error::refused(text!("an import is in progress: wait for it to finish")));
     }
-
-    fn begin(&self, text: &str) -> Result<()> {
-        let mut session = self.driver.session_mut();
-        if session.importer().is_some_and(|importer| !importer.is_over()) {
-            return Err(Error::refused(text!("an import is in progress: wait for it to finish")));
-        }
-        session.load(Loader::parse(text)?.keeping_existing_items());
-        session.set_playing(true);
-        Ok(())
-    }
+    session.load(Loader::parse(text)?.keeping_existing_items());
+    session.set_playing(true);
+    Ok(())
 }
 
-pub fn airports(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, .. } = props;
-    let load = driver.on_click(|driver| Sample::of(driver).load());
+pub fn airports(panel: &PanelContext) -> Html {
+    let PanelContext { view, driver, .. } = panel;
+    let load = driver.on_click(load);
     let stop = driver.performs(Action::StopLoading);
     let button = html! {
         <button type="button" id="load" onclick={load}>{ text!("Load all 3,376 airports") }</button>
     };
-    let body = match (Sample::of(driver).download.borrow().clone(), &view.loading) {
+    let body = match (Download::clone(&driver.get()), &view.loading) {
         (Download::Failed(problem), _) => html! {
             <><p class="problem" role="alert">{ problem }</p>{ button }</>
         },

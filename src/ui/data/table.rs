@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::controls::{Shared, button, input, offer, select, types};
+use super::controls::{button, input, offer, select, types};
 use super::{Start, sample};
 use crate::base::{Error, Result};
 use crate::data::{KeyAttribute, KeyKind, TableName};
@@ -10,8 +10,8 @@ use crate::scenario::Line;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::views::picture::take_offer;
-use crate::ui::widgets::PanelProps;
-use crate::ui::widgets::fields::problem;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
+use crate::ui::widgets::fields::{edit, problem};
 use ringscope_page::address::{Address, Destination, Panel};
 use ringscope_page::data::table::{
     KEY_KINDS, create_table, current_table, delete_table, guess_key_kind, songs,
@@ -24,7 +24,7 @@ use ringscope_page::{data, text};
 
 const BIN: &str = "M4 6h12M8 6V3.5h4V6M5.5 6l.8 10.5h7.4l.8-10.5M8.5 9v4.5M11.5 9v4.5";
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct NewTable {
     is_open: bool,
     /// The table whose deletion the reader is asked to confirm.
@@ -61,33 +61,33 @@ impl NewTable {
 
 #[component]
 pub fn TableBar(props: &PanelProps) -> Html {
-    let form = Shared(use_mut_ref(NewTable::default), use_force_update());
-    let current = props.driver.ask(current_table).map(|it| it.name.to_string()).unwrap_or_default();
+    let panel = &use_panel(props);
+    let form = use_state(NewTable::default);
+    let current = panel.driver.ask(current_table).map(|it| it.name.to_string()).unwrap_or_default();
     let tables: Vec<_> =
-        props.view.tables.iter().map(|it| it.name.as_str()).map(|it| (it, it)).collect();
-    let choose = props.driver.on(|driver, name: String| {
+        panel.view.tables.iter().map(|it| it.name.as_str()).map(|it| (it, it)).collect();
+    let choose = panel.driver.on(|driver, name: String| {
         if let Ok(name) = TableName::new(&name) {
-            driver.perform(Action::ChooseTable(name));
-            // The current table is not a part of the view that components compare.
-            driver.redraw();
+            // The view lacks the current table, so an action would leave it equal.
+            driver.change(|session| session.perform(Action::ChooseTable(name)));
         }
     });
-    let toggle = form.set(|form, _| {
+    let toggle = edit(&form, |form, _| {
         (form.is_open, form.doomed, form.error) = (!form.is_open, None, None);
         platform::focus_when_drawn("table-name");
     });
-    let import = props.driver.on_click(|driver| driver.open(Destination::Files));
+    let import = panel.driver.on_click(|driver| driver.open(Destination::Files));
     let has_files =
         *use_memo((), |()| Address::of_query(&platform::query()).panels.contains(&Panel::Files));
     let name = TableName::new(&current).ok();
-    let doomed = form.0.borrow().doomed.clone().filter(|it| Some(it) == name.as_ref());
-    let ask = form.set(move |form, _| {
+    let doomed = form.doomed.clone().filter(|it| Some(it) == name.as_ref());
+    let ask = edit(&form, move |form, _| {
         (form.doomed, form.error) = (name.clone(), None);
         platform::focus_when_drawn("keep-table");
     });
-    let is_open = form.0.borrow().is_open;
+    let is_open = form.is_open;
     // Explore opens with few controls.
-    let is_calm = props.driver.ask(is_untouched);
+    let is_calm = panel.driver.ask(is_untouched);
     html! {
         <>
             <div class="table-bar">
@@ -104,16 +104,16 @@ pub fn TableBar(props: &PanelProps) -> Html {
                     </button>
                 }
             </div>
-            if let Some(table) = doomed { { deletion(table, &form, &props.driver) } }
-            if is_open { { new_table(&form, props) } }
+            if let Some(table) = doomed { { deletion(table, &form, &panel.driver) } }
+            if is_open { { new_table(&form, panel) } }
         </>
     }
 }
 
 /// Asks before a table is deleted, because on a server that cannot be undone.
-fn deletion(table: TableName, form: &Shared<NewTable>, driver: &Handle) -> Html {
+fn deletion(table: TableName, form: &UseStateHandle<NewTable>, driver: &Handle) -> Html {
     let question = text!("Delete the table {table} with all its items?", table);
-    let end = form.set(|form, result: Result<()>| match result {
+    let end = edit(form, |form, result: Result<()>| match result {
         Ok(()) => {
             form.doomed = None;
             platform::focus_when_drawn("new-table");
@@ -134,7 +134,7 @@ fn deletion(table: TableName, form: &Shared<NewTable>, driver: &Handle) -> Html 
     html! {
         <div class="notice table-deletion" role="group" aria-label={question.clone()}>
             <p>{ question }</p>
-            { problem("delete-problem", form.0.borrow().error.as_ref()) }
+            { problem("delete-problem", form.error.as_ref()) }
             <div class="buttons">
                 { button("really-delete-table", "", text!("Delete table"), delete) }
                 { button("keep-table", "", text!("Cancel"), keep) }
@@ -143,12 +143,11 @@ fn deletion(table: TableName, form: &Shared<NewTable>, driver: &Handle) -> Html 
     }
 }
 
-fn new_table(form: &Shared<NewTable>, props: &PanelProps) -> Html {
-    let state = form.0.borrow();
-    let finish = finish(form, &props.driver);
-    let (driver, fields) = (props.driver.clone(), form.0.clone());
+fn new_table(form: &UseStateHandle<NewTable>, panel: &PanelContext) -> Html {
+    let finish = finish(form, &panel.driver);
+    let (driver, fields) = (panel.driver.clone(), form.clone());
     let create = finish.reform(move |_| {
-        let line = fields.borrow().line()?;
+        let line = fields.line()?;
         driver.run(&line).inspect(|()| Start::NewItem.open(&driver))
     });
     let added = finish.reform(|()| {
@@ -156,16 +155,16 @@ fn new_table(form: &Shared<NewTable>, props: &PanelProps) -> Html {
         Ok(())
     });
     let key = |at: usize, id: &str, label: &str, hint: &str| {
-        let set_kind = form.set(move |form, kind: String| {
+        let set_kind = edit(form, move |form, kind: String| {
             form.keys[at].1 = KEY_KINDS.into_iter().find(|it| it.descriptor() == kind);
         });
         html! {
             <div class="key-row field-and-control">
                 <label>{ label }
-                    { input(id, [label, hint], &state.keys[at].0, None, form.set(move |form, name| form.keys[at].0 = name)) }
+                    { input(id, [label, hint], &form.keys[at].0, None, edit(form, move |form, name| form.keys[at].0 = name)) }
                 </label>
                 { select(&format!("{id}-type"), &text!("Type of {name}", name = label),
-                    state.key(at).kind.descriptor(), &types()[..KEY_KINDS.len()], set_kind) }
+                    form.key(at).kind.descriptor(), &types()[..KEY_KINDS.len()], set_kind) }
             </div>
         }
     };
@@ -173,26 +172,26 @@ fn new_table(form: &Shared<NewTable>, props: &PanelProps) -> Html {
         <div class="panel new-table">
             <form onsubmit={create}>
                 <label>{ text!("Name") }
-                    { input("table-name", [text!("Name"), ""], &state.name, None, form.set(|form, name| form.name = name)) }
+                    { input("table-name", [text!("Name"), ""], &form.name, None, edit(form, |form, name| form.name = name)) }
                 </label>
                 { key(0, "table-partition", text!("Partition key"), text!("such as artist")) }
                 { key(1, "table-sort", text!("Sort key (optional)"), text!("such as title")) }
                 <p class="hint">{ text!("The partition key decides which nodes store an item. The sort key orders the items that share it.") }</p>
                 <div class="buttons pinned">
-                    { problem("table-problem", state.error.as_ref()) }
+                    { problem("table-problem", form.error.as_ref()) }
                     <button id="create-table" type="submit" class="primary">{ text!("Create table") }</button>
-                    { offer("add-songs", "", &songs(&props.view.tables), &props.driver, added) }
+                    { offer("add-songs", "", &songs(&panel.view.tables), &panel.driver, added) }
                 </div>
             </form>
-            { sample::airports(props) }
+            { sample::airports(panel) }
         </div>
     }
 }
 
 /// Returns a handler that shows the items of the new table, or why there is no such table.
-fn finish(form: &Shared<NewTable>, driver: &Handle) -> Callback<Result<()>> {
+fn finish(form: &UseStateHandle<NewTable>, driver: &Handle) -> Callback<Result<()>> {
     let driver = driver.clone();
-    let show = form.set(|form, result: Result<()>| match result {
+    let show = edit(form, |form, result: Result<()>| match result {
         Ok(()) => *form = NewTable::default(),
         Err(error) => form.error = Some(error.message),
     });

@@ -4,14 +4,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::{Access, Feature};
+use super::{Access, Routine, Service};
 use crate::api::ApiError;
 use crate::base::{Error, Result};
 use crate::travel::BranchId;
 use ringscope_page::data::tables::Request;
 use ringscope_page::session::on_demand::{Code, not_loaded};
 use ringscope_page::session::transcript::Outcome;
-use ringscope_page::session::{FollowUp, Response};
+use ringscope_page::session::{FollowUp, PageSession, Response};
 use ringscope_page::{host, text};
 
 /// Clients that wait for a result.
@@ -20,11 +20,17 @@ pub struct Clients {
     waiting: RefCell<Vec<Client>>,
 }
 
-impl Feature for Clients {
+impl Service for Clients {
     fn new(driver: Access) -> Self {
         Self { driver, waiting: RefCell::default() }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+}
+
+impl Routine for Clients {
     fn proceed(self: Rc<Self>) {
         self.answer_clients();
     }
@@ -61,7 +67,7 @@ impl Clients {
         self.driver.with_code(vec![Code::Api], move || {
             let Self { driver, .. } = &*clients;
             let number = driver.session().transcript.next_number();
-            let result = driver.session_mut().act(&line);
+            let result = driver.backstage(|session| session.act(&line));
             match result {
                 Ok(FollowUp::CodeNotLoaded) => {
                     callback(Response { status: 0, body: not_loaded().message })
@@ -70,7 +76,7 @@ impl Clients {
                 Err(error) => callback(refusal(error)),
             }
             // Code may send thousands of requests between two frames.
-            if driver.session().is_animating() { driver.redraw_soon() } else { driver.redraw() }
+            if driver.session().is_animating() { driver.update_soon() } else { driver.note_store_change() }
         });
     }
 
@@ -95,7 +101,7 @@ impl Clients {
 
     /// Passes on all results that are known by now.
     fn answer_clients(&self) {
-        let responses = self.driver.session_mut().take_responses();
+        let responses = self.driver.backstage(PageSession::take_responses);
         let response = |line| responses.iter().find(|it| it.0 == line).map(|it| it.1.clone());
         let session = self.driver.session();
         let outcome = |line| session.transcript.entry(line).map(|entry| &entry.outcome);

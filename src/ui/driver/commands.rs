@@ -1,4 +1,4 @@
-//! The user's commands. The session runs them, and a feature does the part that needs a browser.
+//! The user's commands. The session runs them, and a routine does the part that needs a browser.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -8,7 +8,7 @@ use crate::base::{ClientId, Error, Result};
 use crate::scenario::Line;
 use ringscope_page::address::Place;
 use ringscope_page::learn;
-use ringscope_page::session::FollowUp;
+use ringscope_page::session::{FollowUp, PageSession};
 use ringscope_page::session::on_demand::{Code, not_loaded};
 
 /// Where the last command was started with a button. Its result appears in that place.
@@ -57,6 +57,14 @@ impl Driver {
         self.follow_up(result, || line.to_string())
     }
 
+    /// Lets `commands` run several commands in the session. The routines and the page follow once.
+    pub fn run_batch<T>(self: &Rc<Self>, commands: impl FnOnce(&mut PageSession) -> T) -> T {
+        let result = commands(&mut self.session.borrow_mut());
+        self.proceed();
+        self.changed();
+        result
+    }
+
     fn follow_up(
         self: &Rc<Self>,
         result: Result<FollowUp>,
@@ -69,7 +77,7 @@ impl Driver {
                 Err(not_loaded())
             }
             work => {
-                let done = self.features().into_iter().find_map(|feature| feature.follow_up(&work));
+                let done = self.routines().into_iter().find_map(|routine| routine.follow_up(&work));
                 let done = done.unwrap_or_else(|| Err(not_loaded()));
                 done.inspect_err(|error| self.session.borrow_mut().transcript.refuse_newest(error))
             }

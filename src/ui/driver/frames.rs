@@ -51,6 +51,10 @@ pub(super) struct Frames {
 }
 
 impl Frames {
+    pub fn note_news(&self) {
+        self.has_news.set(true);
+    }
+
     pub fn note_update(&self) {
         self.updated_ms.set(platform::clock_ms());
         self.has_news.set(false);
@@ -88,6 +92,7 @@ impl Driver {
 
     /// Updates the components with a later frame, or by a timer if nothing moves.
     pub(super) fn update_soon(self: &Rc<Self>) {
+        self.stores.revision.update(|revision| revision + 1);
         self.request_frame();
         if !self.frames.has_news.replace(true) && self.frames.requested.borrow().is_none() {
             let driver = Rc::clone(self);

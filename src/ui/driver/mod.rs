@@ -1,22 +1,31 @@
 //! The driver connects the session with the browser.
 //!
-//! Components pass it actions and commands, and get a [`View`] or the answer to a [`Query`]. They never
-//! hold the session. A [`Feature`] can, through its [`Access`].
+//! Components get it by [`use_driver`]. They pass it actions and commands, and get a [`View`], the answer
+//! to a [`Query`], or the value of a store. They never hold the session. A [`Service`] can.
 
+mod activity;
 mod clients;
 mod commands;
+mod context;
 pub mod failure;
-mod feature;
 mod frames;
 mod on_demand;
+mod routine;
+mod service;
+mod stores;
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::{Callback, MouseEvent};
 
+pub use activity::OpenActivity;
 pub use clients::Clients;
-pub use feature::{Access, Feature};
+pub use context::{DriverProvider, DriverProviderProps, use_driver};
+pub use on_demand::Fetches;
+pub use routine::Routine;
+pub use service::{Access, Service};
+pub(crate) use stores::large_store;
 
 use crate::base::Result;
 use crate::scenario::Line;
@@ -24,13 +33,12 @@ use ringscope_page::address::{Destination, Tab};
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, PageSession, Query, Question};
 use ringscope_page::shell::view::View;
+use stores::Phase;
 
 pub struct Driver {
     session: RefCell<PageSession>,
-    /// The features that were used so far.
-    features: RefCell<Vec<Rc<dyn Feature>>>,
-    /// See [`View::revision`].
-    revision: Cell<u32>,
+    stores: stores::Stores,
+    services: RefCell<service::Services>,
     frames: frames::Frames,
     started: commands::Started,
     waiting: on_demand::Waiting,
@@ -71,8 +79,8 @@ impl Handle {
         failure::mirror(&session);
         Self(Rc::new(Driver {
             session: RefCell::new(session),
-            features: RefCell::default(),
-            revision: Cell::new(0),
+            stores: stores::Stores::default(),
+            services: RefCell::default(),
             frames: frames::Frames::default(),
             started: commands::Started::default(),
             waiting: on_demand::Waiting::default(),
@@ -118,19 +126,19 @@ impl Driver {
         self.request_frame();
     }
 
-    /// Forgets the root component, which has left the screen. The features stay.
+    /// Forgets the root component, which has left the screen. The stores and the services stay.
     pub fn detach(&self) {
         self.shell.take();
     }
 
-    /// Ends all features. They hold the driver, so only then can it be freed.
+    /// Ends all services. They hold the driver, so only then can it be freed.
     pub fn stop(&self) {
-        drop((self.shell.take(), self.features.take()));
+        drop((self.shell.take(), self.services.take()));
     }
 
-    /// Returns the feature whose lesson or challenge a tab shows.
-    pub fn open_in(&self, tab: Tab) -> Option<Rc<dyn Feature>> {
-        self.features().into_iter().find(|feature| feature.is_open_in(tab))
+    /// Returns the lesson, challenge, level or exercise that a tab shows.
+    pub fn open_in(&self, tab: Tab) -> Option<Rc<dyn OpenActivity>> {
+        self.services.borrow().activities.iter().find(|it| it.is_open_in(tab)).cloned()
     }
 
     pub fn perform(self: &Rc<Self>, action: Action) {
@@ -138,9 +146,15 @@ impl Driver {
         self.changed();
     }
 
+    /// Changes the session in a way that is no [`Action`]. The page follows.
+    pub fn change<T>(self: &Rc<Self>, change: impl FnOnce(&mut PageSession) -> T) -> T {
+        self.note_session_change();
+        change(&mut self.session.borrow_mut())
+    }
+
     /// Returns the state that all components share.
     pub fn view(&self) -> Rc<View> {
-        Rc::new(View { revision: self.revision.get(), ..View::of(&self.session.borrow()) })
+        Rc::new(View { revision: self.stores.revision.get(), ..View::of(&self.session.borrow()) })
     }
 
     /// Returns a view that only one feature shows.
@@ -171,21 +185,15 @@ impl Driver {
         }
     }
 
-    /// Updates the components after a change of state that the session does not know.
-    pub fn redraw(self: &Rc<Self>) {
-        self.revision.update(|revision| revision + 1);
-        self.changed();
-    }
-
     /// Paints everything that moves with time, without the virtual DOM.
     pub fn paint(&self) {
         let session = self.session.borrow();
-        self.features().iter().for_each(|feature| feature.paint(&session));
+        self.routines().iter().for_each(|routine| routine.paint(&session));
     }
 
     /// Repaints after the size or the colours of the page changed.
     pub fn resized(&self) {
-        self.features().iter().for_each(|feature| feature.resized());
+        self.routines().iter().for_each(|routine| routine.resized());
         self.paint();
     }
 
@@ -200,7 +208,10 @@ impl Driver {
         failure::mirror(&self.session.borrow());
         let is_in_lesson = self.is_in_lesson();
         self.session.borrow_mut().track_work(is_in_lesson);
-        self.features().iter().for_each(|feature| feature.before_view());
+        self.stores.during(Phase::Preparing, || {
+            self.routines().iter().for_each(|routine| routine.before_view());
+        });
+        self.stores.is_due.set(false);
         // No client waits for the remaining responses: the command history shows them.
         self.session.borrow_mut().take_responses();
         self.frames.note_update();
@@ -210,12 +221,13 @@ impl Driver {
     }
 
     fn proceed(&self) {
-        self.features().into_iter().for_each(Feature::proceed);
+        let proceed = || self.routines().into_iter().for_each(Routine::proceed);
+        self.stores.during(Phase::Proceeding, proceed);
     }
 
-    /// Returns a copy of the list, because a feature may start another one.
-    fn features(&self) -> Vec<Rc<dyn Feature>> {
-        self.features.borrow().clone()
+    /// Returns a copy of the list, because a routine may start another one.
+    fn routines(&self) -> Vec<Rc<dyn Routine>> {
+        self.services.borrow().routines.clone()
     }
 
     fn shell(&self) -> Option<Shell> {

@@ -1,11 +1,13 @@
-//! Fetches the code of commands that loads when it is first used.
+//! Fetches the code that loads when it is first used.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use yewdux::Store;
+
 use super::Driver;
-use crate::ui::platform::parts::part;
+use crate::ui::platform::parts::{Part, part};
 use ringscope_engine::base::Result;
 use ringscope_engine::sim::ProtocolCode;
 use ringscope_page::session::on_demand::{self, Code, Interpreter};
@@ -15,10 +17,34 @@ part!(LANGUAGE: Interpreter = on_demand::LANGUAGE, in history);
 part!(WHY: Interpreter = on_demand::WHY, in why);
 part!(PROTOCOLS: fn() = ProtocolCode::install, in leaders);
 
+/// The fetches of parts so far. Each part knows its own outcome, because all figures of a page share it.
+#[derive(Clone, Default, PartialEq, Store)]
+pub struct Fetches {
+    repeated: u32,
+    ended: u32,
+}
+
 /// Calls that wait for code, oldest first.
 pub(super) type Waiting = RefCell<VecDeque<(Vec<Code>, Box<dyn FnOnce()>)>>;
 
 impl Driver {
+    /// Fetches the code of a part. The page follows, also if that fails.
+    pub fn fetch<T: Copy>(self: &Rc<Self>, part: &'static Part<T>) {
+        if part.get().is_some() {
+            return;
+        }
+        let fetches = self.store::<Fetches>();
+        if part.has_failed() {
+            part.forget_failure();
+            fetches.reduce_mut(|it| it.repeated += 1);
+        }
+        wasm_bindgen_futures::spawn_local(async move {
+            // The part keeps a failure.
+            let _ = part.load().await;
+            fetches.reduce_mut(|it| it.ended += 1);
+        });
+    }
+
     /// Fetches and installs code. If that fails, the commands that need it are refused.
     pub async fn fetch_code(code: &[Code]) {
         for code in code {

@@ -1,19 +1,19 @@
 //! A figure as a whole: its picture, its caption and its controls.
 
+use ringscope_page::session::PageSession;
 use std::rc::Rc;
 
 use yew::prelude::*;
-use yew_autoprops::autoprops;
 
-use super::Playback;
+use super::{ShownPlayer, Playback};
 use super::ring::{Ring, use_own_driver};
 use crate::base::hundredths;
 use crate::sim::ClusterConfig;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::views;
 use crate::ui::widgets::hooks::use_size;
 use crate::ui::widgets::rate_slider::rate_slider;
-use crate::ui::widgets::{PAUSE, PLAY, PanelProps, overlap, tone_class};
+use crate::ui::widgets::{PanelContext, PAUSE, PLAY, overlap, tone_class};
 use ringscope_page::figure::{Control, Player, Subject};
 use ringscope_page::load::traffic::controls::Slider;
 use ringscope_page::shell::view::View;
@@ -25,22 +25,22 @@ use web_sys::HtmlInputElement;
 const LOWEST_RING: f64 = 220.0;
 const LOWEST_VIEW: f64 = 300.0;
 
-#[autoprops]
 #[component]
-pub fn Frame(driver: &Handle) -> Html {
+pub fn Frame() -> Html {
+    let driver = &use_driver();
     let (view, room) = (use_own_driver(driver), use_node_ref());
     let [_, height] = use_size(&room);
     let _names = view.scene.names.apply();
     let playback = Playback::of(driver);
-    let player = playback.player().borrow();
-    let props = PanelProps { view: Rc::clone(&view), driver: driver.clone(), is_hidden: false };
+    let ShownPlayer(Some(player)) = &*driver.get() else { return Html::default() };
+    let panel = PanelContext { view: Rc::clone(&view), driver: driver.clone(), is_hidden: false };
     let (picture, lowest) = match player.figure.subject {
         // Each cluster of a figure has the same number, so the key tells them apart.
         Subject::Ring | Subject::Nodes => {
             let (scene, label) =
                 (Rc::new(player.scene((*view.scene).clone())), view.headline.words.clone());
             (
-                html! { <Ring key={player.config().to_string()} {scene} driver={driver.clone()} {label} /> },
+                html! { <Ring key={player.config().to_string()} {scene} {label} /> },
                 LOWEST_RING,
             )
         }
@@ -48,7 +48,7 @@ pub fn Frame(driver: &Handle) -> Html {
             let replicas = view.scene.focus.iter().flat_map(|focus| &focus.replicas);
             (overlap::diagram(replicas.map(|it| it.node), quorums(&view.config), true), 1.0)
         }
-        Subject::View(kind) => (views::body(&props, kind, &Callback::noop()), LOWEST_VIEW),
+        Subject::View(kind) => (views::body(&panel, kind, &Callback::noop()), LOWEST_VIEW),
     };
     let scale = if height == 0 { 1.0 } else { (f64::from(height) / lowest).min(1.0) };
     // So an animation can be stopped without any control. With buttons, that would undo their effects.
@@ -60,8 +60,8 @@ pub fn Frame(driver: &Handle) -> Html {
             <div class="embedded-room" ref={room} {onclick}>
                 <div class="embedded-picture" style={format!("--scale:{}", hundredths(scale))}>{ picture }</div>
             </div>
-            { caption(&player, &view) }
-            { controls(&player, &playback, driver) }
+            { caption(player, &view) }
+            { controls(player, &playback, driver) }
         </div>
     }
 }
@@ -160,7 +160,7 @@ fn control(control: Control, player: &Player, playback: Rc<Playback>, driver: &H
             }
         }
         Control::Traffic => {
-            let slider = Slider::of(playback.driver.session().world());
+            let slider = driver.ask(|session: &PageSession| Slider::of(session.world()));
             let on_move = move |command: String| {
                 playback.change(&|it, session| it.set_rate(&command, session))
             };

@@ -7,12 +7,12 @@ pub mod ring;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 use web_sys::Element;
 
-use super::driver::{Driver, Feature, Handle};
+use super::driver::{Driver, Service, Handle};
 use super::platform::parts::{Later, part};
 use super::{platform, views};
 use crate::base::Result;
-use crate::ui::driver::Access;
-use frame::{Frame, FrameProps};
+use crate::ui::driver::{DriverProviderProps, DriverProvider, large_store, Routine, Access};
+use frame::{Frame};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use ringscope_page::figure::{Control, Figure, Play, Player, Subject};
 use ringscope_page::session::PageSession;
@@ -21,7 +21,8 @@ use ringscope_page::text::{self, language};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
-use yew::NodeRef;
+use yew::{html, NodeRef};
+use yewdux::Dispatch;
 
 part!(MOUNT: fn(Element, String) -> Later<Result<MountedFigure>> = |root, query| Box::pin(mount(root, query)), in figure);
 
@@ -91,9 +92,8 @@ async fn mount(root: Element, query: String) -> Result<MountedFigure> {
     views::Views::of(&driver).choose(kind);
     // `www/translated.js` changes prototypes, which is no guest's business in another page.
     let _ = root.set_attribute("translate", "no");
-    let app =
-        yew::Renderer::<Frame>::with_root_and_props(root, FrameProps { driver: driver.clone() })
-            .render();
+    let props = yew::props!(DriverProviderProps { driver: driver.clone(), children: html! { <Frame /> } });
+    let app = yew::Renderer::<DriverProvider>::with_root_and_props(root, props).render();
     Ok(MountedFigure {
         driver,
         set_seen: Box::new(move |is_seen| playback.set_seen(is_seen)),
@@ -105,22 +105,35 @@ async fn mount(root: Element, query: String) -> Result<MountedFigure> {
 const SLICE_MS: f64 = 6.0;
 const LONGEST_FRAME_MS: f64 = 100.0;
 
+/// The player as it was at its last visible change.
+#[derive(Default)]
+struct ShownPlayer(Option<Player>);
+
+large_store!(ShownPlayer);
+
 /// The animation frames of a figure. They also pass while a caption is read, when the driver would rest.
 struct Playback {
     driver: Access,
     player: OnceCell<RefCell<Player>>,
+    shown: Dispatch<ShownPlayer>,
     pub slider: NodeRef,
     is_seen: Cell<bool>,
     requested: Cell<Option<AnimationFrame>>,
 }
 
-impl Feature for Playback {
+impl Service for Playback {
     fn new(driver: Access) -> Self {
         driver.set_seen(false);
         let (player, slider, is_seen, requested) = Default::default();
-        Self { driver, player, slider, is_seen, requested }
+        Self { shown: driver.store(), driver, player, slider, is_seen, requested }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+}
+
+impl Routine for Playback {
     fn paint(&self, _: &PageSession) {
         if let Some(slider) = self.slider.cast::<HtmlInputElement>() {
             slider.set_value_as_number(self.player().borrow().position_ms);
@@ -131,9 +144,14 @@ impl Feature for Playback {
 impl Playback {
     pub fn begin(&self, player: Player) {
         self.player.get_or_init(|| player.into());
+        self.show();
     }
 
-    pub fn player(&self) -> &RefCell<Player> {
+    fn show(&self) {
+        self.shown.set(ShownPlayer(Some(self.player().borrow().clone())));
+    }
+
+    fn player(&self) -> &RefCell<Player> {
         self.player.get().expect("a figure begins before it is drawn")
     }
 
@@ -145,7 +163,7 @@ impl Playback {
     /// Carries out the reader's use of a control.
     pub fn change(self: &Rc<Self>, change: &dyn Fn(&mut Player, &mut PageSession)) {
         change(&mut self.player().borrow_mut(), &mut self.driver.session_mut());
-        self.driver.redraw();
+        self.show();
         self.set_seen(true);
     }
 
@@ -163,8 +181,7 @@ impl Playback {
     fn play(&self, elapsed_ms: f64) {
         let end_ms = platform::clock_ms() + SLICE_MS;
         let time_left = &mut || platform::clock_ms() < end_ms;
-        let has_changed =
-            self.player().borrow_mut().frame(elapsed_ms, &mut self.driver.session_mut(), time_left);
-        if has_changed { self.driver.redraw() } else { self.driver.paint() }
+        let play = |session: &mut _| self.player().borrow_mut().frame(elapsed_ms, session, time_left);
+        if self.driver.backstage(play) { self.show() } else { self.driver.paint() }
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::ui::driver::{Feature, Handle, Shell};
+use crate::ui::driver::{use_driver, Service, Handle, Shell};
 use crate::ui::platform;
 use crate::ui::ring::{RingCanvas, RingPicture};
 use ringscope_page::ring::scene::Scene;
@@ -15,10 +15,10 @@ use ringscope_page::shell::view::View;
 #[component]
 pub fn Ring(
     scene: &Rc<Scene>,
-    driver: &Handle,
     /// What the picture shows, for screen readers.
     label: &String,
 ) -> Html {
+    let driver = &use_driver();
     let room = use_node_ref();
     use_effect_with(driver.clone(), |driver| {
         let (canvas, driver) = (RingCanvas::of(driver), driver.clone());
@@ -29,7 +29,7 @@ pub fn Ring(
     html! {
         <div class="embedded-ring" role="img" aria-label={label.clone()}>
             <div ref={room.clone()} inert=true>
-                <RingPicture scene={Rc::clone(scene)} driver={driver.clone()} on_node={Callback::noop()} {room} />
+                <RingPicture scene={Rc::clone(scene)} on_node={Callback::noop()} {room} />
             </div>
         </div>
     }

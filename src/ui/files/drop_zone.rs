@@ -5,14 +5,13 @@ use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{DataTransfer, DragEvent};
 use yew::prelude::*;
-use yew_autoprops::autoprops;
 
 use super::folder::Dropped;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::files::state::Files;
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
-use crate::ui::widgets::hooks::use_flag;
+use crate::ui::widgets::hooks::{use_part, use_flag};
 use crate::ui::widgets::with_nodes;
 use ringscope_page::address::{Destination, SERVED};
 use ringscope_page::text;
@@ -28,9 +27,9 @@ part!(
 part!(TYPES: fn() -> Html = file_types, in files);
 
 /// Covers the whole page while files are dragged over it.
-#[autoprops]
 #[component]
-pub fn DropZone(driver: &Handle) -> Html {
+pub fn DropZone() -> Html {
+    let driver = &use_driver();
     let is_over = use_flag(false);
     {
         let (driver, is_over) = (driver.clone(), is_over.clone());
@@ -63,14 +62,7 @@ pub fn DropZone(driver: &Handle) -> Html {
             move || drop(listeners)
         });
     }
-    let redraw = use_force_update();
-    use_effect_with(*is_over, move |&is_over| {
-        wasm_bindgen_futures::spawn_local(async move {
-            if is_over && TYPES.load().await.is_ok() {
-                redraw.force_update();
-            }
-        });
-    });
+    let types = use_part(&TYPES, *is_over);
     if !*is_over {
         return Html::default();
     }
@@ -78,7 +70,7 @@ pub fn DropZone(driver: &Handle) -> Html {
         <div class="drop-zone" id="drop-zone" aria-hidden="true">
             <div>
                 <p>{ text!("Drop a file here") }</p>
-                { for TYPES.get().map(|draw| draw()) }
+                { for types.map(|draw| draw()) }
             </div>
         </div>
     }

@@ -1,11 +1,10 @@
 //! The reader's entries in the form for an import. They stay when the files are read again, for example in
 //! another encoding, unless that gives a field another proposal.
 
-use std::cell::RefCell;
-
 use yew::prelude::*;
+use yewdux::{Store, use_dispatch};
 
-#[derive(Default)]
+#[derive(Clone, Default, PartialEq, Store)]
 pub struct Entries {
     pub table: Entry<String>,
     pub partition: Entry<String>,
@@ -15,22 +14,27 @@ pub struct Entries {
     pub keeps: Entry<bool>,
 }
 
-#[derive(Default)]
-pub struct Entry<T>(RefCell<Option<Field<T>>>);
+type Entry<T> = Option<Field<T>>;
 
-struct Field<T> {
+#[derive(Clone, PartialEq)]
+pub struct Field<T> {
     proposed: T,
     entered: T,
 }
 
 /// State for a field. It begins with the proposed value, or with the reader's earlier change of that value.
 #[hook]
-pub fn use_entry<T>(entry: &Entry<T>, proposed: T) -> UseStateHandle<T>
+pub fn use_entry<T>(entry: fn(&mut Entries) -> &mut Entry<T>, proposed: T) -> UseStateHandle<T>
 where
     T: Clone + PartialEq + 'static,
 {
-    let earlier = entry.0.take().filter(|field| field.proposed == proposed);
-    let state = use_state(|| earlier.map_or_else(|| proposed.clone(), |field| field.entered));
-    entry.0.replace(Some(Field { proposed, entered: T::clone(&state) }));
+    let entries = use_dispatch::<Entries>();
+    let state = use_state(|| {
+        let earlier = entries.reduce_mut(|it| entry(it).take());
+        earlier.filter(|it| it.proposed == proposed).map_or_else(|| proposed.clone(), |it| it.entered)
+    });
+    use_effect_with(Field { proposed, entered: T::clone(&state) }, move |field| {
+        entries.reduce_mut(|it| *entry(it) = Some(field.clone()));
+    });
     state
 }

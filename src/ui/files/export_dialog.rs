@@ -5,11 +5,11 @@ use yew::prelude::*;
 use super::import_dialog::{MAX_LISTED, working};
 use super::state::Exporting;
 use crate::files::{Format, Loss, Program};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::files::state::Files;
 use crate::ui::widgets::fields::{check, chosen, list, problem, unlabelled};
 use crate::ui::widgets::hooks::{use_flag, use_message, use_text};
-use crate::ui::widgets::{PanelProps, with_nodes};
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps, with_nodes};
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;
 use ringscope_page::text::number;
@@ -17,7 +17,8 @@ use ringscope_page::text::number;
 /// The form that exports a table.
 #[component]
 pub fn SaveTable(props: &PanelProps) -> Html {
-    let (view, driver) = (&props.view, &props.driver);
+    let panel = &use_panel(props);
+    let (view, driver) = (&panel.view, &panel.driver);
     let table = use_text("");
     let format = use_text("json.gz");
     let losses = use_state(|| (Vec::<Loss>::new(), 0_usize));
@@ -149,11 +150,11 @@ pub fn save_session(driver: &Handle) -> Html {
 }
 
 /// Saves tables and the command history as files.
-pub fn export(props: &PanelProps) -> Html {
+pub fn export(panel: &PanelContext) -> Html {
     html! {
         <>
-            <SaveTable ..props.clone() />
-            { save_session(&props.driver) }
+            <SaveTable ..panel.props() />
+            { save_session(&panel.driver) }
         </>
     }
 }

@@ -6,12 +6,11 @@ use yew::prelude::*;
 
 use super::folder::Dropped;
 use super::import_form::ImportForm;
-use super::script::Script;
+use super::script::{self, Script};
 use super::state::{Importing, Looking};
-use crate::ui::driver::{Feature, Handle};
-use crate::ui::files::script::Scripts;
+use crate::ui::driver::{Service, Handle};
 use crate::ui::files::state::Files;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::fields::{chosen_files, problem};
 use crate::ui::widgets::manual;
 use ringscope_page::files::preview::ACCEPTED;
@@ -25,8 +24,8 @@ use ringscope_page::text::counts::grouped;
 pub(super) const MAX_LISTED: usize = 50;
 
 /// Imports a file that is chosen or dropped.
-pub fn import(props: &PanelProps) -> Html {
-    let (view, driver) = (&props.view, &props.driver);
+pub fn import(panel: &PanelContext) -> Html {
+    let (view, driver) = (&panel.view, &panel.driver);
     let choose = driver.on(|driver, event| {
         let files: Vec<Dropped> = chosen_files(&event).into_iter().map(Dropped::File).collect();
         if !files.is_empty() {
@@ -35,7 +34,7 @@ pub fn import(props: &PanelProps) -> Html {
     });
     let (result, chosen, importing, is_reading) = Files::of(driver).state(|files| {
         let importing = files.importing.as_ref().map(|importing| progress(importing, driver));
-        let importing = Scripts::of(driver).running().map(|it| script(&it, driver)).or(importing);
+        let importing = script::running(driver).map(|it| script(&it, driver)).or(importing);
         // Most files are read before their progress could be seen.
         let long = files.looking.as_ref().filter(|looking| looking.read > 0);
         let importing = long.map(|it| looking(it, driver)).or(importing);
@@ -64,7 +63,7 @@ pub fn import(props: &PanelProps) -> Html {
                 <p class="hint" role="status" id="file-told">{ result.ok().unwrap_or_default() }</p>
                 if let Some(chosen) = chosen {
                     <ImportForm key={chosen.number} chosen={Rc::clone(&chosen)} is_outdated={is_reading}
-                        view={Rc::clone(view)} driver={driver.clone()} />
+                        view={Rc::clone(view)} />
                 }
                 { for importing }
             </section>
@@ -97,7 +96,7 @@ fn looking(Looking { name, bytes, read, .. }: &Looking, driver: &Handle) -> Html
 fn script(script: &Script, driver: &Handle) -> Html {
     let (name, done, total) = (&script.name, grouped(script.done), grouped(script.total));
     let words = text!("Running {name}: {done} of {total} commands", name, done, total);
-    let cancel = driver.on_click(|driver| Scripts::of(driver).cancel_script());
+    let cancel = driver.on_click(script::cancel);
     working("script", words, (script.done, script.total), cancel)
 }
 

@@ -9,7 +9,7 @@ use super::import_columns::{ImportColumns, type_name};
 use super::state::{Choice, Chosen};
 use crate::data::{KeyAttribute, TableSchema};
 use crate::files::FixedTypes;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::files::state::Files;
 use crate::ui::widgets::fields::{check, chosen, chosen_value, list, problem, typed};
 use crate::ui::widgets::hooks::use_message;
@@ -26,7 +26,6 @@ pub struct FormProps {
     /// Whether the files are being read again, with other settings than those of the preview.
     pub is_outdated: bool,
     pub view: Rc<View>,
-    pub driver: Handle,
 }
 
 impl PartialEq for FormProps {
@@ -41,23 +40,24 @@ impl PartialEq for FormProps {
 /// table is new.
 #[component]
 pub fn ImportForm(props: &FormProps) -> Html {
-    let Chosen { preview, name, options, entries, .. } = &*props.chosen;
+    let Chosen { preview, name, options, .. } = &*props.chosen;
+    let driver = use_driver();
     let candidates = &preview.proposal.candidates;
     let text_of = |at: Option<usize>| {
         at.and_then(|at| preview.proposed_key(at)).map(ToString::to_string).unwrap_or_default()
     };
-    let table = use_entry(&entries.table, props.chosen.table.clone());
-    let partition = use_entry(&entries.partition, text_of(Some(preview.proposal.partition)));
-    let sort = use_entry(&entries.sort, text_of(preview.proposal.sort));
-    let (stops, keeps) = (use_entry(&entries.stops, false), use_entry(&entries.keeps, false));
+    let table = use_entry(|it| &mut it.table, props.chosen.table.clone());
+    let partition = use_entry(|it| &mut it.partition, text_of(Some(preview.proposal.partition)));
+    let sort = use_entry(|it| &mut it.sort, text_of(preview.proposal.sort));
+    let (stops, keeps) = (use_entry(|it| &mut it.stops, false), use_entry(|it| &mut it.keeps, false));
     let proposed_numbers = use_memo((), |()| preview.numbers());
-    let numbers = use_entry(&entries.numbers, proposed_numbers.to_vec());
+    let numbers = use_entry(|it| &mut it.numbers, proposed_numbers.to_vec());
     let error = use_message();
     let known = props.view.tables.iter().find(|schema| schema.name.as_str() == table.trim());
     let named = |text: &str| candidates.iter().find(|it| it.to_string() == text).cloned();
     let new_keys = Vec::from_iter([named(&partition), named(&sort)].into_iter().flatten());
     let fixed = use_memo((known.cloned(), new_keys), |(known, keys)| match known {
-        Some(schema) => props.driver.ask(|it: &PageSession| fixed_types(schema, it.world())),
+        Some(schema) => driver.ask(|it: &PageSession| fixed_types(schema, it.world())),
         None => FixedTypes { keys: keys.clone(), ..FixedTypes::default() },
     });
     let columns = use_memo((fixed, (*numbers).clone()), |(fixed, numbers)| {
@@ -71,7 +71,7 @@ pub fn ImportForm(props: &FormProps) -> Html {
         columns: Rc::clone(&columns),
         keeps_empty_strings: *keeps,
     };
-    let (files, report) = (Files::of(&props.driver), error.setter());
+    let (files, report) = (Files::of(&driver), error.setter());
     let import = move |_| report.set(files.begin_import(&choice).err().map(|error| error.message));
     let keys = match known {
         Some(schema) => schema.key_attributes().map(ToString::to_string).collect(),
@@ -85,7 +85,7 @@ pub fn ImportForm(props: &FormProps) -> Html {
     let is_in_doubt = !guesses.is_empty() || props.chosen.options.encoding.is_some();
     let (shown, folded): (Vec<_>, _) =
         Correction::ALL.into_iter().partition(|it| *it == Correction::Encoding && is_in_doubt);
-    let correct = |it| correction(it, &props.chosen, &props.driver);
+    let correct = |it| correction(it, &props.chosen, &driver);
     html! {
         <form class="import-form" id="import-form" onsubmit={import}>
             <fieldset class="pair">
@@ -102,7 +102,7 @@ pub fn ImportForm(props: &FormProps) -> Html {
                         { check("import-empty", &keeps, text!("Import \"\" as an empty string")) }
                     </details>
                 }
-                { source_table(&props.chosen, &props.driver) }
+                { source_table(&props.chosen, &driver) }
                 { table_field(&props.view, &table) }
                 { match known {
                     Some(schema) => known_keys(schema),
@@ -126,7 +126,7 @@ pub fn ImportForm(props: &FormProps) -> Html {
                 }
                 { check("import-stops", &stops, text!("Stop on first error")) }
                 { problem("import-problem", error.as_ref()) }
-                { buttons(&props.driver, props.is_outdated) }
+                { buttons(&driver, props.is_outdated) }
             </fieldset>
         </form>
     }

@@ -6,7 +6,7 @@ use crate::scenario::Line;
 use crate::travel::{Comparison, Difference, Side};
 use crate::ui::driver::Handle;
 use crate::ui::saving;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::fields::typed;
 use crate::ui::widgets::hooks::use_text;
 use ringscope_page::history::bar::BranchLine;
@@ -20,11 +20,12 @@ const MAX_LISTED: usize = 20;
 
 #[component]
 pub fn BranchesPanel(props: &PanelProps) -> Html {
+    let panel = &use_panel(props);
     let name = use_text("");
-    if props.is_hidden {
+    if panel.is_hidden {
         return Html::default();
     }
-    let (view, driver) = (&props.view, &props.driver);
+    let (view, driver) = (&panel.view, &panel.driver);
     let field = name.clone();
     let rename = driver.on(move |driver, _| {
         driver.begin(&Line::Branch { name: None, rename: Some(field.trim().to_owned()) });
@@ -39,7 +40,7 @@ pub fn BranchesPanel(props: &PanelProps) -> Html {
             <section class="details" id="branches">
                 { for view.history_bar.branches.iter().map(|branch| row(branch, &view.history_bar.name, driver)) }
             </section>
-            { saving::earlier(driver) }
+            { saving::earlier() }
             <form class="row" onsubmit={rename}>
                 <input id="run-name" aria-label={text!("New name of this branch")} value={(*name).clone()}
                     oninput={typed(&name)} placeholder={text!("e.g. without crash")} />

@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use super::snapshots::Snapshots;
 use crate::base::{RequestId, Result};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::fields::{problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
 use crate::ui::widgets::links::letters;
@@ -35,11 +35,12 @@ fn run(driver: Handle, text: String, report: Report) {
 /// Runs any command of the scenario language.
 #[component]
 pub fn CommandBar(props: &PanelProps) -> Html {
+    let panel = &use_panel(props);
     let (line, error) = (use_text(""), use_message());
     // Focus the field: the reader opens the bar to type a command.
     use_effect_with((), |()| platform::focus("command"));
     let submit = {
-        let (driver, line, error) = (props.driver.clone(), line.clone(), error.clone());
+        let (driver, line, error) = (panel.driver.clone(), line.clone(), error.clone());
         Callback::from(move |_: SubmitEvent| {
             let (driver, line, error) = (driver.clone(), line.clone(), error.clone());
             let (text, sent) = ((*line).clone(), (*line).clone());
@@ -67,13 +68,13 @@ pub fn CommandBar(props: &PanelProps) -> Html {
             </label>
             <button id="send" type="submit">{ text!("Run") }</button>
             { problem("command-problem", error.as_ref()) }
-            { letters(&props.view.scene) }
+            { letters(&panel.view.scene) }
         </form>
     }
 }
 
-pub fn transcript(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, .. } = props;
+pub fn transcript(panel: &PanelContext) -> Html {
+    let PanelContext { view, driver, .. } = panel;
     html! {
         <ol class="transcript unmarked" reversed=true aria-label={text!("Command history")}>
             { for view.transcript.iter().map(|entry| entry_html(entry, view, driver)) }

@@ -9,7 +9,7 @@ use crate::scenario::Line;
 use crate::travel::MarkKind;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::fields::{edit, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
 use crate::ui::widgets::links::letters;
@@ -20,7 +20,8 @@ use ringscope_page::{share, text};
 
 #[component]
 pub fn EventsPanel(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, .. } = props;
+    let panel = &use_panel(props);
+    let PanelContext { view, driver, .. } = panel;
     let (name, shown_script) = (use_text(""), use_message());
     let bar = driver.ask(HistoryBar::of);
     let undoes = bar.undoes.map(|line| text!("Undo: {line}", line));

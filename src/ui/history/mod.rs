@@ -6,18 +6,18 @@ mod events;
 mod linearizable;
 pub mod snapshots;
 
-use std::cell::RefCell;
 
 use yew::prelude::*;
+use yewdux::Store;
 
 pub use command_bar::CommandBar;
 
-use super::driver::{Access, Feature, Handle};
+use super::driver::{Handle};
 use super::platform::parts::part;
 use super::widgets::{Draw, PlacePanels, TabPanel};
 use crate::base::Duration;
 use crate::scenario::Line;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::result_strip::strip;
 use ringscope_page::session::{cursor, lines};
 use ringscope_page::shell::view::View;
@@ -36,31 +36,27 @@ pub static PANELS: PlacePanels = PlacePanels {
 
 part!(
     EVENTS: Draw =
-        |props| html! { if !props.is_hidden { <events::EventsPanel ..props.clone() /> } },
-    in history
+        |panel| html! { if !panel.is_hidden { <events::EventsPanel ..panel.props() /> } }, in history
 );
-part!(BRANCHES: Draw = |props| html! { <branches::BranchesPanel ..props.clone() /> }, in history);
+part!(BRANCHES: Draw = |panel| html! { <branches::BranchesPanel ..panel.props() /> }, in history);
 part!(
-    SNAPSHOTS: Draw = |props| html! { <snapshots::SnapshotsPanel ..props.clone() /> },
-    in history
+    SNAPSHOTS: Draw = |panel| html! { <snapshots::SnapshotsPanel ..panel.props() /> }, in history
 );
 part!(pub TRANSCRIPT: Draw = command_bar::transcript, in history);
 
-part!(pub IN_HEADER: Draw = |props| html! { <snapshots::InHeader ..props.clone() /> }, in history);
+part!(pub IN_HEADER: Draw = |panel| html! { <snapshots::InHeader ..panel.props() /> }, in history);
 
-/// The result of a button for snapshots in the header, and whether it has replaced the cluster.
-pub struct SnapshotNotice(pub RefCell<Option<(String, bool)>>);
-
-impl Feature for SnapshotNotice {
-    fn new(_: Access) -> Self {
-        Self(RefCell::default())
-    }
+/// The result of a button for snapshots in the header.
+#[derive(Clone, Default, PartialEq, Store)]
+pub struct SnapshotNotice {
+    pub words: Option<String>,
+    /// Whether it has replaced the cluster.
+    pub has_replaced: bool,
 }
 
 impl SnapshotNotice {
     fn show(driver: &Handle, words: String, has_replaced: bool) {
-        Self::of(driver).0.replace(Some((words, has_replaced)));
-        driver.redraw();
+        driver.store().set(Self { words: Some(words), has_replaced });
     }
 }
 
@@ -70,8 +66,8 @@ pub fn mark_here(driver: &Handle) {
     let _ = driver.run(&Line::Mark(text!("at {now}", now = driver.ask(cursor).now)));
 }
 
-fn result(props: &PanelProps) -> Html {
-    strip(&history(&props.view), None, to_end(props))
+fn result(panel: &PanelContext) -> Html {
+    strip(&history(&panel.view), None, to_end(panel))
 }
 
 fn history(view: &View) -> Status {
@@ -86,11 +82,11 @@ fn history(view: &View) -> Status {
     }
 }
 
-fn to_end(props: &PanelProps) -> Html {
-    if props.view.history_bar.is_at_end {
+fn to_end(panel: &PanelContext) -> Html {
+    if panel.view.history_bar.is_at_end {
         return Html::default();
     }
     // The command cannot fail, since every branch has an end.
-    let onclick = props.driver.on_click(|driver| drop(driver.run(&lines::go_to_end())));
+    let onclick = panel.driver.on_click(|driver| drop(driver.run(&lines::go_to_end())));
     html! { <button type="button" id="result-end" {onclick}>{ text!("Go to end") }</button> }
 }

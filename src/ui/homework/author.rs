@@ -11,13 +11,13 @@ use super::numbers::Numbers;
 use super::outputs;
 use super::state::{Homework, SLICE_MS, read, read_bytes};
 use crate::base::{Error, Result};
-use crate::ui::driver::{Driver, Feature, Handle};
+use crate::ui::driver::{Driver, Service, Handle};
 use crate::ui::lessons::course::Index;
 use crate::ui::lessons::{Handover, Lessons};
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::draft as stored;
 use crate::ui::widgets::fields::typed_value;
-use crate::ui::widgets::hooks::use_text;
+use crate::ui::widgets::hooks::{use_carried, use_text};
 use crate::ui::{platform, practice};
 use ringscope_course::chapters::{Chapter, Course};
 use ringscope_course::homework::handout::{BankSize, Stock};
@@ -35,58 +35,73 @@ const EXERCISE: &str = "exercise:";
 
 #[component]
 pub fn Author(props: &PanelProps) -> Html {
-    let (homework, options) = (use_homework(props, ASSIGN), use_state(Html::default));
+    let panel = &use_panel(props);
+    let (homework, options) = (use_homework(panel, ASSIGN), use_state(Html::default));
     let counts = [use_text("3"), use_text(&BankSize::USUAL_QUESTIONS.to_string())];
-    let (cleared, stock) = (use_state(Assignment::default), use_mut_ref(Stock::default));
+    let (cleared, state) = (use_state(Assignment::default), homework.store.get());
+    let stock = use_stock(&state.draft);
     let (fetching, setter) = (Rc::clone(&homework), options.setter());
-    use_effect_with(props.is_hidden, move |is_hidden| {
+    use_effect_with(panel.is_hidden, move |is_hidden| {
         if !is_hidden {
             fetching.spawn(async move |it| {
                 it.restore_draft();
-                if let Some(line) = practice::take_line_for_sheet(&it.driver) {
+                if let Some(line) = Handover::change(&it.driver, |it| it.exercise.take()) {
                     it.add_exercise(&line)?;
                 }
-                let course = Index::of(&it.driver).fetch().await?;
+                let course = Index::fetch(&it.driver).await?;
                 setter.set(bundled(&course));
-                let wanted = Handover::of(&it.driver).to_assign.take();
+                let wanted = Handover::change(&it.driver, |it| it.chapter.take());
                 it.add_bundled(&wanted.unwrap_or_default()).await
             });
         }
     });
-    let follow = props.driver.on(|driver, text: Option<String>| {
+    let follow = panel.driver.on(|driver, text: Option<String>| {
         if let Some(draft) = text.and_then(|it| Assignment::parse(&it).ok()) {
-            Homework::of(driver).state.borrow_mut().draft = draft;
-            driver.redraw();
+            Homework::of(driver).store.reduce_mut(|state| state.draft = Rc::new(draft));
         }
     });
     stored::use_other_tabs(DRAFT_KEY.to_owned(), follow);
-    if props.is_hidden {
+    if panel.is_hidden {
         return Html::default();
     }
-    let (draft, typing) = (&homework.state.borrow().draft, Rc::clone(&homework));
+    let (draft, typing) = (&*state.draft, Rc::clone(&homework));
     let oninput = move |event| typing.change_draft(|draft| draft.title = typed_value(&event));
     html! {
         <div class="lesson homework">
-            { back(&props.driver) }
+            { back(&panel.driver) }
             <h3>{ ASSIGN.label() }</h3>
             <p class="hint">{ text!("Add tasks, and then save them as homework. Exercises can also become an exam on paper, or a question bank for Moodle.") }</p>
             <label>{ text!("Title") }
                 <input id="assignment-title" value={draft.title.clone()} placeholder={text!("Homework")} maxlength="200" {oninput} />
             </label>
-            { total(draft, &cleared, &props.driver) }
-            <ol id="assigned" class="unmarked">{ for draft.tasks.iter().enumerate().map(|(at, it)| task(at, it, &props.driver)) }</ol>
+            { total(draft, &cleared, &panel.driver) }
+            <ol id="assigned" class="unmarked">{ for draft.tasks.iter().enumerate().map(|(at, it)| task(at, it, &panel.driver)) }</ol>
             { additions(&options, &homework) }
-            if let Some((words, [done, all])) = &homework.state.borrow().checking {
+            if let Some((words, [done, all])) = &state.checking {
                 <label id="checking-task">{ words }<progress max={all.to_string()} value={done.to_string()} /></label>
             }
             { problem(&homework) }
             { stored::warning("assignment-unsaved", DRAFT_KEY, "assignment.json".to_owned()) }
             if !draft.tasks.is_empty() {
                 { outputs::for_homework(draft, &homework) }
-                { outputs::handouts(draft, &mut stock.borrow_mut(), &counts, &homework) }
+                { outputs::handouts(draft, &stock, &counts, &homework) }
             }
         </div>
     }
+}
+
+/// Returns the exercises that the tasks of a draft can draw. Those of unchanged tasks are not drawn again.
+#[hook]
+fn use_stock(draft: &Rc<Assignment>) -> Rc<Stock> {
+    let (_, stock) = use_carried(|last: Option<(Rc<Assignment>, Rc<Stock>)>| {
+        let (known, mut stock) = last.unwrap_or_default();
+        if !Rc::ptr_eq(&known, draft) {
+            // The button that saves a file reports a damaged pool.
+            let _ = Rc::make_mut(&mut stock).follow(draft);
+        }
+        (Rc::clone(draft), stock)
+    });
+    stock
 }
 
 /// Returns the exercises, chapters, lessons and challenges of the page as options, whose values are their names.
@@ -121,7 +136,6 @@ fn total(draft: &Assignment, cleared: &UseStateHandle<Assignment>, driver: &Hand
     let keep = cleared.setter();
     let onclick = driver.on_click(move |driver| {
         keep.set(Homework::of(driver).change_draft(|draft| std::mem::replace(draft, next.clone())));
-        driver.redraw();
     });
     html! {
         <div class="lesson-place">
@@ -139,7 +153,6 @@ fn task(at: usize, task: &Task, driver: &Handle) -> Html {
     let change = |change: fn(&mut Vec<Task>, usize)| {
         driver.on_click(move |driver| {
             Homework::of(driver).change_draft(|draft| change(&mut draft.tasks, at));
-            driver.redraw();
         })
     };
     html! {
@@ -158,7 +171,7 @@ fn task(at: usize, task: &Task, driver: &Handle) -> Html {
                 <button type="button" class="icon" aria-label={text!("Move up")} onclick={change(|tasks, at| tasks.swap(at, at - 1))}>{ "↑" }</button>
             }
             <button type="button" class="icon" aria-label={text!("Remove")} onclick={change(|tasks, at| drop(tasks.remove(at)))}>{ "✕" }</button>
-            if task.pool.is_some() { <Numbers {at} task={task.clone()} driver={driver.clone()} /> }
+            if task.pool.is_some() { <Numbers {at} task={task.clone()} /> }
         </li>
     }
 }
@@ -192,30 +205,27 @@ fn additions(options: &Html, homework: &Rc<Homework>) -> Html {
 
 impl Homework {
     pub fn drafted(&self) -> Assignment {
-        let draft = self.state.borrow().draft.clone();
+        let draft = Assignment::clone(&self.store.get().draft);
         let title =
             Some(draft.title.trim()).filter(|it| !it.is_empty()).unwrap_or(text!("Homework"));
         Assignment { title: title.to_owned(), ..draft }
     }
 
     fn restore_draft(&self) {
-        let draft = &mut self.state.borrow_mut().draft;
-        if *draft == Assignment::default() {
-            *draft = stored::read(DRAFT_KEY)
-                .and_then(|it| Assignment::parse(&it).ok())
-                .unwrap_or_default();
+        if *self.store.get().draft == Assignment::default() {
+            let draft = stored::read(DRAFT_KEY).and_then(|it| Assignment::parse(&it).ok());
+            self.store.reduce_mut(|state| state.draft = Rc::new(draft.unwrap_or_default()));
         }
     }
 
     pub fn change_draft<T>(&self, change: impl FnOnce(&mut Assignment) -> T) -> T {
-        let draft = &mut self.state.borrow_mut().draft;
-        let result = change(draft);
-        stored::keep(DRAFT_KEY, Some(&draft.to_text()));
+        let result = self.store.reduce_mut(|state| change(Rc::make_mut(&mut state.draft)));
+        stored::keep(DRAFT_KEY, Some(&self.store.get().draft.to_text()));
         result
     }
 
     fn has_task(&self, name: &str) -> bool {
-        self.state.borrow().draft.tasks.iter().any(|it| it.name == name)
+        self.store.get().draft.tasks.iter().any(|it| it.name == name)
     }
 
     /// It gets a random seed, so that students cannot draw the same variants.
@@ -228,7 +238,7 @@ impl Homework {
         if let Some(line) = name.strip_prefix(EXERCISE) {
             return self.add_exercise(line);
         }
-        let course = Index::of(&self.driver).fetch().await?;
+        let course = Index::fetch(&self.driver).await?;
         let is_missing = |it: &&Listed| !self.has_task(it.name());
         let tasks: Vec<&Listed> = match course.chapter(name) {
             Some(chapter) => {
@@ -245,7 +255,6 @@ impl Homework {
             let text = platform::fetch_text(&task.address()).await;
             Driver::fetch_code(&Code::missing(text.iter().flat_map(|it| it.lines()))).await;
             self.add(&format!("{}.md", task.name()), text).await?;
-            self.driver.redraw();
         }
         let mut kinds = course.chapter(name).into_iter().flat_map(Chapter::exercises);
         kinds.try_for_each(|kind| match self.has_task(kind.name()) {
@@ -257,7 +266,7 @@ impl Homework {
     /// Adds a lesson, a challenge, or the title, the rules and the tasks of a saved assignment.
     async fn add(&self, name: &str, text: Result<String>) -> Result<()> {
         // The tasks keep the order in which they were chosen.
-        while self.state.borrow().checking.is_some() {
+        while self.store.get().checking.is_some() {
             platform::pause(SLICE_MS as u32).await;
         }
         let added = async {
@@ -292,13 +301,12 @@ impl Homework {
             if platform::clock_ms() - drawn_ms > SLICE_MS {
                 let words =
                     text!("Trying the solution of {task} with all values", task = task.name);
-                self.state.borrow_mut().checking = Some((words, [all - checks.len(), all]));
-                self.driver.redraw();
+                self.store.reduce_mut(|it| it.checking = Some((words, [all - checks.len(), all])));
                 platform::breathe().await;
                 drawn_ms = platform::clock_ms();
             }
         }
-        self.state.borrow_mut().checking = None;
+        self.store.reduce_mut(|state| state.checking = None);
         result
     }
 

@@ -5,9 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::fields::problem;
-use super::state::Homework;
+use super::state::{HomeworkState, Homework};
 use crate::base::Result;
-use crate::ui::driver::Feature;
 use crate::ui::platform;
 use crate::ui::practice::{Act, Card, Posed, seed};
 use ringscope_course::homework::{MarkedTask, MarkedTry, Student, Turn, points};
@@ -67,7 +66,7 @@ pub fn of_student(turn: &Rc<Turn>, student: &Student, homework: &Homework) -> Ht
         text!("Try {number} of {count}", number, count),
         text!("{score} of {most} points", score = points(marks), most = marks.len()),
     ];
-    let act = homework.driver.on(|driver, act| Homework::of(driver).act_as_student(act));
+    let act = homework.store.reduce_mut_callback_with(HomeworkState::act_as_student);
     screen(turn.clone(), [text!("All tasks"), title, &standing.join(" · ")], act, homework)
 }
 
@@ -77,7 +76,7 @@ pub fn of_lecturer(graded: &Rc<Graded>, homework: &Homework) -> Html {
         text!("Try {number}", number = at + 1),
         text!("Points: {count}", count = attempts[*at].points),
     ];
-    let act = homework.driver.on(|driver, act| Homework::of(driver).act_as_lecturer(act));
+    let act = homework.store.reduce_mut_callback_with(HomeworkState::act_as_lecturer);
     screen(graded.clone(), [text!("Grades"), student, &standing.join(" · ")], act, homework)
 }
 
@@ -101,19 +100,17 @@ pub fn opener(row: usize, task: usize) -> String {
     format!("tries-{row}-{task}")
 }
 
-impl Homework {
-    pub fn open_exercise(&self, task: usize) -> Result<()> {
-        let state = &mut *self.state.borrow_mut();
-        let Some(student) = &mut state.student else { return Ok(()) };
-        state.turn = Some(Rc::new(student.open_exercise(task, seed() as u32)?));
+impl HomeworkState {
+    pub fn open_exercise(&mut self, task: usize) -> Result<()> {
+        let Some(student) = self.student_mut() else { return Ok(()) };
+        self.turn = Some(Rc::new(student.open_exercise(task, seed() as u32)?));
         platform::focus_when_drawn(TITLE);
         Ok(())
     }
 
-    fn act_as_student(&self, act: Act) {
-        let state = &mut *self.state.borrow_mut();
-        let Some((student, open)) = state.student.as_mut().zip(state.turn.as_mut()) else { return };
-        let (turn, mut result) = (Rc::make_mut(open), Ok(()));
+    fn act_as_student(&mut self, act: Act) {
+        let Some((student, open)) = self.student.as_mut().zip(self.turn.as_mut()) else { return };
+        let (student, turn, mut result) = (Rc::make_mut(student), Rc::make_mut(open), Ok(()));
         match act {
             Act::Make(made) => student.make(turn, made),
             Act::HandIn => result = student.hand_in(turn, false),
@@ -123,33 +120,29 @@ impl Homework {
             }
             Act::Leave | Act::Review(_) | Act::OpenPlayground => {
                 platform::focus_when_drawn(&format!("task-{}", turn.task + 1));
-                state.turn = None;
+                self.turn = None;
             }
         }
-        state.problem = result.err().map(|it| it.message).or(state.problem.take());
-        self.driver.redraw();
+        self.problem = result.err().map(|it| it.message).or(self.problem.take());
     }
 
-    pub fn show_tries(&self, row: usize, task: usize) {
-        let state = &mut *self.state.borrow_mut();
-        let Some(own) = state.book.as_ref().and_then(|it| it.rows.get(row)) else { return };
+    pub fn show_tries(&mut self, row: usize, task: usize) {
+        let Some(own) = self.book.as_ref().and_then(|it| it.rows.get(row)) else { return };
         let (student, attempts) = (own.student.clone(), own.records[task].attempts.clone());
-        state.shown_tries =
+        self.shown_tries =
             Some(Rc::new(Graded { student, attempts, at: 0, opener: opener(row, task) }));
         platform::focus_when_drawn(TITLE);
     }
 
-    fn act_as_lecturer(&self, act: Act) {
-        let state = &mut *self.state.borrow_mut();
-        let Some(graded) = state.shown_tries.as_mut().map(Rc::make_mut) else { return };
+    fn act_as_lecturer(&mut self, act: Act) {
+        let Some(graded) = self.shown_tries.as_mut().map(Rc::make_mut) else { return };
         match act {
             Act::Make(made) => graded.attempts[graded.at].attempt.make(made),
             Act::Another => graded.at = (graded.at + 1) % graded.attempts.len(),
             _ => {
                 platform::focus_when_drawn(&graded.opener);
-                state.shown_tries = None;
+                self.shown_tries = None;
             }
         }
-        self.driver.redraw();
     }
 }

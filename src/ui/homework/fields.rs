@@ -7,9 +7,9 @@ use yew::prelude::*;
 
 use super::state::Homework;
 use crate::base::Result;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::lessons::open_tab;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::fields::{chosen_files, path_of};
 use ringscope_page::address::Tab;
 use ringscope_page::learn::LESSONS;
@@ -19,10 +19,10 @@ type Take = fn(&Rc<Homework>, Vec<(String, File)>);
 
 /// Returns the state, and tells it when a tab is shown.
 #[hook]
-pub fn use_homework(props: &PanelProps, tab: Tab) -> Rc<Homework> {
-    let homework = Homework::of(&props.driver);
+pub fn use_homework(panel: &PanelContext, tab: Tab) -> Rc<Homework> {
+    let homework = Homework::of(&panel.driver);
     let shown = Rc::clone(&homework);
-    use_effect_with(props.is_hidden, move |is_hidden| shown.note_tab(tab, !is_hidden));
+    use_effect_with(panel.is_hidden, move |is_hidden| shown.note_tab(tab, !is_hidden));
     homework
 }
 
@@ -45,7 +45,7 @@ pub fn back_to(tab: Tab, label: &'static str, driver: &Handle) -> Html {
 }
 
 pub fn problem(homework: &Homework) -> Html {
-    html! { if let Some(problem) = &homework.state.borrow().problem { <p class="problem" role="alert">{ problem }</p> } }
+    html! { if let Some(problem) = &homework.store.get().problem { <p class="problem" role="alert">{ problem }</p> } }
 }
 
 /// A button that chooses files, and passes them on with their names.

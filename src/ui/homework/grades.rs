@@ -11,7 +11,7 @@ use super::sheet::sheet;
 use super::state::Homework;
 use crate::ui::driver::Handle;
 use crate::ui::lessons::markdown;
-use crate::ui::widgets::{PanelProps, manual};
+use crate::ui::widgets::{use_panel, PanelProps, manual};
 use ringscope_course::homework::{Content, Gradebook, Kind, Mark, MarkedPoint, Point, Row, score};
 use ringscope_page::help;
 use ringscope_page::learn::GRADE;
@@ -19,8 +19,9 @@ use ringscope_page::text;
 
 #[component]
 pub fn Grades(props: &PanelProps) -> Html {
-    let homework = use_homework(props, GRADE);
-    let state = homework.state.borrow();
+    let panel = &use_panel(props);
+    let homework = use_homework(panel, GRADE);
+    let state = homework.store.get();
     let (graded, count) = (state.graded, state.submissions.len());
     // The table is large, and the tab is drawn after each event of a run.
     let chosen = state.sheet.clone();
@@ -28,7 +29,7 @@ pub fn Grades(props: &PanelProps) -> Html {
         let complete = state.book.as_ref().filter(|_| graded == count);
         complete.map(|book| results(book, &homework)).unwrap_or_default()
     });
-    if props.is_hidden {
+    if panel.is_hidden {
         return Html::default();
     }
     if let Some(graded) = &state.shown_tries {
@@ -50,7 +51,7 @@ pub fn Grades(props: &PanelProps) -> Html {
     };
     html! {
         <div class="lesson homework">
-            { back(&props.driver) }
+            { back(&panel.driver) }
             <h3>{ GRADE.label() }</h3>
             <p>{ advice }{ " " }{ manual::link(help::GRADING) }</p>
             <div class="grade-inputs">
@@ -91,7 +92,7 @@ fn links(homework: &Rc<Homework>) -> Html {
 
 fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
     let save = on(homework, async |it| {
-        let Some(book) = &it.state.borrow().book else { return Ok(()) };
+        let Some(book) = &it.store.get().book else { return Ok(()) };
         // By the byte order mark, spreadsheets recognise UTF-8.
         let csv = format!("\u{FEFF}{}", book.to_csv());
         super::grading::save(&book.assignment.title, &csv)
@@ -101,7 +102,7 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
     });
     html! {
         <>
-            { sheet(&homework.state.borrow(), book, homework) }
+            { sheet(&homework.store.get(), book, homework) }
             if !book.refused.is_empty() {
                 <div class="problem" role="alert" id="not-graded" tabindex="0">
                     <b>{ text!("Not graded") }</b>
@@ -174,7 +175,7 @@ fn tries(book: &Gradebook, [at, task]: [usize; 2], homework: &Rc<Homework>) -> H
         return html! { <span>{ if has_tries { format!("{score}/{most}") } else { "–".into() } }</span> };
     }
     let onclick = on(homework, async move |it| {
-        it.show_tries(at, task);
+        it.store.reduce_mut(|state| state.show_tries(at, task));
         Ok(())
     });
     html! {

@@ -1,14 +1,16 @@
 //! Grades submissions between the frames of the page, and shows their runs.
 
+use std::rc::Rc;
+
 use gloo::file::File;
 use yew::Callback;
 
-use super::state::{Homework, HomeworkState, OpenSheet, SLICE_MS, about};
+use super::state::{Received, Homework, HomeworkState, OpenSheet, SLICE_MS, about};
 use crate::base::Result;
 use crate::ui::build::judge::Judge;
 use crate::ui::build::{self, Assigned};
 use crate::ui::challenges::Challenges;
-use crate::ui::driver::{Driver, Feature};
+use crate::ui::driver::{Driver, Service};
 use crate::ui::lessons::OpenTask;
 use crate::ui::platform::{self, Unsaved};
 use ringscope_course::homework::{
@@ -25,25 +27,35 @@ impl HomeworkState {
     /// Returns a job whose verdict the next submission needs, with a sentence about it.
     fn due(&self) -> Option<(String, Job)> {
         let (book, submission) =
-            (self.book.as_ref()?, self.submissions.get(self.graded)?.1.as_ref().ok()?);
+            (self.book.as_ref()?, self.submissions.get(self.graded)?.submission.as_ref().ok()?);
         let DueAttack { task, job } = book.attacks.due(&book.assignment, submission)?;
         Some((text!("Attacking {task} of {student}", task, student = submission.student), job))
     }
 
     fn name_students(&mut self) {
         if let Some((open, book)) = self.sheet.as_ref().zip(self.book.as_mut()) {
-            open.sheet.name_students(book);
+            open.sheet.name_students(Rc::make_mut(book));
         }
+    }
+
+    /// Grades until the time is up, or a submission needs the judge. Returns false if none waits.
+    fn grade_for(&mut self, has_time: impl Fn() -> bool) -> bool {
+        while has_time() && self.due().is_none() {
+            if !self.grade_next() {
+                return false;
+            }
+        }
+        true
     }
 
     /// Returns false if no submission waits.
     fn grade_next(&mut self) -> bool {
-        let Some((book, (name, submission))) =
+        let Some((book, received)) =
             self.book.as_mut().zip(self.submissions.get(self.graded))
         else {
             return false;
         };
-        book.add(name, submission.clone());
+        Rc::make_mut(book).add(&received.file, received.submission.clone());
         platform::ask_before_closing(Unsaved::Grades, true);
         self.graded += 1;
         if self.graded == self.submissions.len() {
@@ -60,7 +72,8 @@ impl Homework {
             return;
         }
         let all = text.map_or_else(|error| vec![Err(error)], |text| Submission::all_in(&text));
-        self.state.borrow_mut().submissions.extend(all.into_iter().map(|it| (name.to_owned(), it)));
+        let received = |submission| Rc::new(Received { file: name.to_owned(), submission });
+        self.store.reduce_mut(|state| state.submissions.extend(all.into_iter().map(received)));
     }
 
     /// The same, unless the file is the lecturer's sheet of grades.
@@ -75,7 +88,7 @@ impl Homework {
         // Moodle's sheet repeats the links that students have handed in as text.
         let repeats = || {
             text.as_deref().is_ok_and(|it| Sheet::parse(it).is_ok())
-                && !self.state.borrow().submissions.is_empty()
+                && !self.store.get().submissions.is_empty()
         };
         if is_sheet && Sender::of_path(name).is_none() && (!has_links || repeats()) {
             return self.open_sheet(name, text);
@@ -86,9 +99,10 @@ impl Homework {
 
     /// Removes the submissions and the sheet.
     pub fn clear(&self) {
-        let state = &mut *self.state.borrow_mut();
-        (state.submissions, state.graded, state.sheet) = Default::default();
-        state.book = state.book.take().map(|it| Gradebook::new(it.assignment));
+        self.store.reduce_mut(|state| {
+            (state.submissions, state.graded, state.sheet) = Default::default();
+            state.book = state.book.take().map(|it| Gradebook::new(it.assignment.clone()).into());
+        });
         platform::ask_before_closing(Unsaved::Grades, false);
     }
 
@@ -102,35 +116,31 @@ impl Homework {
     }
 
     pub fn open_sheet(&self, name: &str, text: Result<String>) -> Result<()> {
-        let mut state = self.state.borrow_mut();
-        // After a refusal, the earlier sheet must not pass for the new one.
-        state.sheet = None;
-        let sheet = text.and_then(|it| Sheet::parse(&it)).map_err(|it| about(name, &it))?.into();
-        state.sheet = Some(OpenSheet { name: name.to_owned(), sheet, heading: None });
-        state.name_students();
-        Ok(())
+        self.store.reduce_mut(|state| {
+            // After a refusal, the earlier sheet must not pass for the new one.
+            state.sheet = None;
+            let sheet = text.and_then(|it| Sheet::parse(&it)).map_err(|it| about(name, &it))?;
+            state.sheet = Some(OpenSheet { name: name.to_owned(), sheet: sheet.into(), heading: None });
+            state.name_students();
+            Ok(())
+        })
     }
 
     pub async fn grade(&self) -> Result<()> {
         // Any run can have calls of DynamoDB's API.
         Driver::fetch_code(&[Code::Api, Code::Protocols]).await;
         Code::Api.is_installed().then_some(()).ok_or_else(not_loaded)?;
-        let mut began_ms = platform::clock_ms();
         // An earlier call that waits for the judge grades the new submissions too.
-        while self.state.borrow().attack.is_none() {
-            let due = self.state.borrow().due();
-            if let Some((words, job)) = due {
-                self.state.borrow_mut().attack = Some((words, [0, 1]));
+        while self.store.get().attack.is_none() {
+            if let Some((words, job)) = self.store.get().due() {
+                self.store.reduce_mut(|state| state.attack = Some((words, [0, 1])));
                 let result = self.attack(&job).await;
-                self.state.borrow_mut().attack = None;
+                self.store.reduce_mut(|state| state.attack = None);
                 result?;
-            } else if !self.state.borrow_mut().grade_next() {
-                break;
-            }
-            if platform::clock_ms() - began_ms > SLICE_MS {
-                self.driver.redraw();
+            } else if self.store.reduce_mut(|state| state.grade_for(platform::slice(SLICE_MS))) {
                 platform::breathe().await;
-                began_ms = platform::clock_ms();
+            } else {
+                break;
             }
         }
         Ok(())
@@ -139,23 +149,20 @@ impl Homework {
     /// Each program gets a worker of its own, so that one that hangs costs only its own task.
     async fn attack(&self, job: &Job) -> Result<()> {
         let on_progress = |runs| {
-            self.state.borrow_mut().attack.iter_mut().for_each(|it| it.1 = runs);
-            self.driver.redraw();
+            self.store.reduce_mut(|state| state.attack.iter_mut().for_each(|(_, done)| *done = runs));
         };
-        on_progress([0, 1]);
         let verdict = Judge::start().await?.run(job, LONGEST_GRADING_S, &on_progress).await;
-        let state = &mut *self.state.borrow_mut();
-        match verdict {
-            Ok(verdict) => state.book.iter_mut().for_each(|it| it.attacks.record(job, &verdict)),
+        self.store.reduce_mut(|state| match (verdict, &mut state.book) {
+            (Ok(verdict), Some(book)) => Rc::make_mut(book).attacks.record(job, &verdict),
             // The gradebook refuses a submission that lacks a verdict.
-            Err(_) => _ = state.grade_next(),
-        }
+            _ => _ = state.grade_next(),
+        });
         Ok(())
     }
 
     /// Shows the run with which the student of a row has reached a goal or star.
     pub async fn show_run(&self, row: usize, task: usize, goal: usize) -> Result<()> {
-        let found = self.state.borrow().book.as_ref().map(|it| {
+        let found = self.store.get().book.as_ref().map(|it| {
             (
                 it.assignment.tasks[task].clone(),
                 it.rows[row].submission.clone(),
@@ -178,7 +185,7 @@ impl Homework {
         let watched = OpenTask {
             origin,
             home: GRADE,
-            progress: Box::new(Default::default),
+            progress: Rc::new(Default::default),
             recorder: proof_of_run,
             is_preview: false,
             on_answer: Callback::noop(),

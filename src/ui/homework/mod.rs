@@ -16,7 +16,7 @@ mod tasks;
 use gloo::file::File;
 use yew::prelude::*;
 
-use super::driver::{Feature, Handle};
+use super::driver::{Service, Handle};
 use super::platform;
 use super::platform::parts::part;
 use super::widgets::Draw;
@@ -28,9 +28,9 @@ const UNDER_WAY: &str = "data-assignment";
 /// The element with the assignment of a page that contains one.
 const EMBEDDED: &str = "assignment";
 
-part!(pub TASKS: Draw = |props| html! { <tasks::Tasks ..props.clone() /> }, in homework);
-part!(pub AUTHOR: Draw = |props| html! { <author::Author ..props.clone() /> }, in homework);
-part!(pub GRADES: Draw = |props| html! { <grades::Grades ..props.clone() /> }, in homework);
+part!(pub TASKS: Draw = |panel| html! { <tasks::Tasks ..panel.props() /> }, in homework);
+part!(pub AUTHOR: Draw = |panel| html! { <author::Author ..panel.props() /> }, in homework);
+part!(pub GRADES: Draw = |panel| html! { <grades::Grades ..panel.props() /> }, in homework);
 part!(
     /// Opens an assignment, submissions, or both. Each file comes with its path.
     pub OPEN_HOMEWORK: fn(&Handle, Vec<(String, File)>) = |driver, files| Homework::of(driver).open_files(files),

@@ -8,7 +8,7 @@ use yew_autoprops::autoprops;
 
 use super::state::Homework;
 use crate::base::Result;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service};
 use crate::ui::practice::seed;
 use crate::ui::widgets::board::{Board, Drawn};
 use crate::ui::widgets::drawing::facts;
@@ -27,7 +27,8 @@ fn entered(event: &Event) -> String {
 /// Shows the first variant.
 #[autoprops]
 #[component]
-pub fn Numbers(at: usize, task: &Task, driver: &Handle) -> Html {
+pub fn Numbers(at: usize, task: &Task) -> Html {
+    let driver = &use_driver();
     let problem = use_state(|| None::<String>);
     let first = use_memo(task.pool.as_ref().map(|it| it.lines[0].clone()), |line| {
         line.as_deref().and_then(|it| Exercise::of(it).ok()).map(Rc::new)
@@ -39,7 +40,6 @@ pub fn Numbers(at: usize, task: &Task, driver: &Handle) -> Html {
     let change = driver.on(move |driver, change: Change| {
         let changed = Homework::of(driver).change_draft(|draft| change(&mut draft.tasks[at]));
         report.set(changed.err().map(|it| it.message));
-        driver.redraw();
     });
     let set_line =
         change.reform(|line: Line| Box::new(move |task: &mut Task| task.set_line(&line)) as _);

@@ -45,11 +45,9 @@ pub fn for_homework(draft: &Assignment, homework: &Rc<Homework>) -> Html {
     let (ticking, choosing) = (Rc::clone(homework), Rc::clone(homework));
     let set_any_answer = Callback::from(move |is_on| {
         ticking.change_draft(|draft| draft.any_answer = is_on);
-        ticking.driver.redraw();
     });
     let set_tries = Callback::from(move |event| {
         choosing.change_draft(|draft| draft.tries = chosen_value(&event).parse().ok());
-        choosing.driver.redraw();
     });
     let page = || platform::fetch_text("ringscope.html");
     let json = [
@@ -93,10 +91,10 @@ pub fn for_homework(draft: &Assignment, homework: &Rc<Homework>) -> Html {
     }
 }
 
-/// `counts` has the typed numbers of variants for paper, and for a bank. `stock` is kept between calls.
+/// `counts` has the typed numbers of variants for paper, and for a bank.
 pub fn handouts(
     draft: &Assignment,
-    stock: &mut Stock,
+    stock: &Stock,
     counts: &[UseStateHandle<String>; 2],
     homework: &Rc<Homework>,
 ) -> Html {
@@ -109,8 +107,6 @@ pub fn handouts(
     }
     let [variants, questions] = counts.each_ref().map(|it| it.parse().unwrap_or(0));
     let size = BankSize { questions, variants };
-    // The button that saves a file reports a damaged pool.
-    let _ = stock.follow(draft);
     let count = |id: &'static str,
                  label: &'static str,
                  state: &UseStateHandle<String>,

@@ -1,5 +1,7 @@
 //! Finds the run-time API of SCORM 1.2 in the windows around the page.
 
+use std::rc::Rc;
+
 use gloo::events::EventListener;
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -23,7 +25,7 @@ pub fn find_api() -> Option<Api> {
     let ending = api.clone();
     let finish = move |_: &_| drop(call(&ending, "LMSFinish", &[""]));
     EventListener::once(&platform::window(), "pagehide", finish).forget();
-    Some(Box::new(move |name, arguments| call(&api, name, arguments)))
+    Some(Rc::new(move |name, arguments| call(&api, name, arguments)))
 }
 
 /// Returns the result as a text, which is empty after an exception. Some players return numbers.

@@ -43,11 +43,8 @@ fn filled(
     let fitting = sheet.heading_for(&book.assignment.title);
     let heading = heading.as_deref().or(fitting).filter(|it| !it.is_empty());
     let headings = sheet.assignments().into_iter().map(|it| (it, it));
-    let this = Rc::clone(homework);
-    let onchange = Callback::from(move |event: Event| {
-        let chosen = chosen_value(&event);
-        this.state.borrow_mut().sheet.iter_mut().for_each(|it| it.heading = Some(chosen.clone()));
-        this.driver.redraw();
+    let onchange = homework.store.reduce_mut_callback_with(|state, event: Event| {
+        state.sheet.iter_mut().for_each(|it| it.heading = Some(chosen_value(&event)));
     });
     let result = heading.filter(|_| !book.rows.is_empty()).map(|heading| match sheet.fill(book, heading) {
         Err(error) => html! { <p class="problem" role="alert">{ about(name, &error).message }</p> },

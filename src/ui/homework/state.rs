@@ -1,15 +1,16 @@
 //! The open assignment, and the ways in which it and its submissions reach the page.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell};
 use std::rc::Rc;
 
 use gloo::events::EventListener;
 use gloo::file::File;
+use yewdux::Dispatch;
 
 use super::exercise::Graded;
 use super::{EMBEDDED, is_awaited};
 use crate::base::{Error, Result};
-use crate::ui::driver::{Access, Driver, Feature};
+use crate::ui::driver::{large_store, Access, Driver, Service};
 use crate::ui::platform;
 use ringscope_course::homework::{
     Assignment, Gradebook, Kind, LARGEST, Sender, Sheet, Student, Submission, Turn, download,
@@ -27,37 +28,51 @@ pub const SLICE_MS: f64 = 100.0;
 
 pub struct Homework {
     pub driver: Access,
-    pub state: RefCell<HomeworkState>,
+    pub store: Dispatch<HomeworkState>,
     /// The tab of homework that is on the screen.
     shown: Cell<Option<Tab>>,
     has_started: Cell<bool>,
     _listener: EventListener,
 }
 
-#[derive(Default)]
+/// What can be large is behind an `Rc`, because each change copies the rest.
+#[derive(Clone, Default)]
 pub struct HomeworkState {
     pub assignment: Option<Rc<Assignment>>,
     /// The address of the assignment, if it has one.
     pub address: String,
     /// Whether the page contains it.
     pub is_embedded: bool,
-    pub student: Option<Student>,
+    pub student: Option<Rc<Student>>,
     /// The exercise that the student has open, and the tries that the lecturer has open.
     pub turn: Option<Rc<Turn>>,
     pub shown_tries: Option<Rc<Graded>>,
     /// The assignment that a lecturer is making.
-    pub draft: Assignment,
+    pub draft: Rc<Assignment>,
     /// A sentence about the task that is being added to it, and its checks that are done and planned.
     pub checking: Option<(String, [usize; 2])>,
-    /// All submissions, each with the name of its file, and how many of them are in the gradebook.
-    pub submissions: Vec<(String, Result<Submission>)>,
+    /// All submissions, and how many of them are in the gradebook.
+    pub submissions: Vec<Rc<Received>>,
     pub graded: usize,
-    pub book: Option<Gradebook>,
+    pub book: Option<Rc<Gradebook>>,
     pub sheet: Option<OpenSheet>,
     /// A sentence about the code that the judge attacks, and its runs that are done and planned.
     pub attack: Option<(String, [u32; 2])>,
     /// Why the last action has failed.
     pub problem: Option<String>,
+}
+
+large_store!(HomeworkState);
+
+impl HomeworkState {
+    pub fn student_mut(&mut self) -> Option<&mut Student> {
+        self.student.as_mut().map(Rc::make_mut)
+    }
+}
+
+pub struct Received {
+    pub file: String,
+    pub submission: Result<Submission>,
 }
 
 #[derive(Clone)]
@@ -74,13 +89,13 @@ impl PartialEq for OpenSheet {
     }
 }
 
-impl Feature for Homework {
+impl Service for Homework {
     fn new(driver: Access) -> Self {
-        let (state, shown, has_started) = Default::default();
+        let (shown, has_started) = Default::default();
         let handle = driver.clone();
         let follow = move |_: &_| Self::of(&handle).follow_history();
         let _listener = EventListener::new(&platform::window(), "popstate", follow);
-        Self { driver, state, shown, has_started, _listener }
+        Self { store: driver.store(), driver, shown, has_started, _listener }
     }
 }
 
@@ -90,8 +105,7 @@ impl Homework {
         let this = Rc::clone(self);
         wasm_bindgen_futures::spawn_local(async move {
             let problem = work(&this).await.err().map(|error| error.message);
-            this.state.borrow_mut().problem = problem;
-            this.driver.redraw();
+            this.store.reduce_mut(|state| state.problem = problem);
         });
     }
 
@@ -121,8 +135,7 @@ impl Homework {
         let address = address.unwrap_or_default();
         self.set_assignment(Assignment::parse(&text).map_err(|error| about(&address, &error))?)
             .await;
-        self.state.borrow_mut().address = address;
-        self.state.borrow_mut().is_embedded = element.is_some();
+        self.store.reduce_mut(|it| (it.address, it.is_embedded) = (address, element.is_some()));
         if tab == HOMEWORK { self.resume() } else { Ok(()) }
     }
 
@@ -138,15 +151,16 @@ impl Homework {
             let _ = storage.remove_item(&key);
             let _ = storage.set_item(&key, &assignment.to_text());
         }
-        let mut state = self.state.borrow_mut();
-        (state.book, state.graded) = (Some(Gradebook::new(assignment.clone())), 0);
-        state.assignment = Some(Rc::new(assignment));
-        (state.address, state.is_embedded) = Default::default();
+        self.store.reduce_mut(|state| {
+            (state.book, state.graded) = (Some(Gradebook::new(assignment.clone()).into()), 0);
+            state.assignment = Some(Rc::new(assignment));
+            (state.address, state.is_embedded) = Default::default();
+        });
     }
 
     pub fn open_files(self: &Rc<Self>, files: Vec<(String, File)>) {
         self.has_started.set(true);
-        self.state.borrow_mut().shown_tries = None;
+        self.store.reduce_mut(|state| state.shown_tries = None);
         self.spawn(async move |this| {
             let (mut is_grading, is_one) = (this.shown.get() == Some(GRADE), files.len() == 1);
             let (mut assignments, mut others) = (Vec::new(), Vec::new());
@@ -164,7 +178,7 @@ impl Homework {
                         .as_deref()
                         .is_ok_and(|it| Kind::of(it).is_none() && Sheet::parse(it).is_ok());
                 // Among the submissions of a class, an assignment may be a student's, and changed.
-                let may_replace = (is_one || this.state.borrow().assignment.is_none())
+                let may_replace = (is_one || this.store.get().assignment.is_none())
                     && Sender::of_path(&name).is_none();
                 let is_own = may_replace
                     && !name.contains('/')

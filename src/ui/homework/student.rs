@@ -1,5 +1,6 @@
 //! Begins and ends a student's work, and opens its tasks.
 
+use ringscope_page::storage::SharedStorage;
 use std::rc::Rc;
 
 use js_sys::{Date, JsString};
@@ -12,7 +13,7 @@ use crate::base::{Error, Result};
 use crate::lab::challenge::File;
 use crate::ui::build::{self, Assigned};
 use crate::ui::challenges::Challenges;
-use crate::ui::driver::Feature;
+use crate::ui::driver::Service;
 use crate::ui::lessons::{Lessons, OpenTask};
 use crate::ui::platform;
 use ringscope_course::homework::{
@@ -29,13 +30,13 @@ const IN_TASK: &str = "task=open";
 
 impl Homework {
     fn assignment(&self) -> Result<Rc<Assignment>> {
-        let assignment = self.state.borrow().assignment.clone();
+        let assignment = self.store.get().assignment.clone();
         assignment.ok_or_else(|| Error::invalid(text!("this is not an assignment")))
     }
 
     /// Returns the name under which the browser stores the work.
     fn id(&self, assignment: &Assignment) -> TaskId {
-        let state = self.state.borrow();
+        let state = self.store.get();
         let (file, page) = (platform::resolved(&state.address), platform::page_address());
         let home = match state.is_embedded {
             true => Home::Page(&page),
@@ -79,12 +80,11 @@ impl Homework {
                 title = saved.assignment
             )));
         }
-        if self.state.borrow().student.is_none() {
+        if self.store.get().student.is_none() {
             // If storage fails, the file's work must still be added.
             let _ = self.begin(Submission::new(&assignment.title, &saved.student), None);
         }
-        let student = &mut self.state.borrow_mut().student;
-        student.as_mut().map_or(Ok(()), |student| student.continue_from(&saved))
+        self.store.reduce_mut(|state| state.student_mut().map_or(Ok(()), |it| it.continue_from(&saved)))
     }
 
     fn begin(&self, submission: Submission, course: Option<CourseSystem>) -> Result<()> {
@@ -92,23 +92,25 @@ impl Homework {
         let id = self.id(&assignment);
         platform::keep(&storage_key(&id, ""), &submission.student);
         platform::mark_root(UNDER_WAY, true);
-        let storage = platform::local_storage().map(|it| Box::new(it) as _);
-        let student = Student::new((assignment, id), submission, course, storage);
-        self.state.borrow_mut().student.insert(student).store(false)
+        let storage = platform::local_storage().map(SharedStorage::new);
+        let mut student = Student::new((assignment, id), submission, course, storage);
+        let stored = student.store(false);
+        self.store.reduce_mut(|state| state.student = Some(Rc::new(student)));
+        stored
     }
 
     /// Ends a student's work. It stays stored under their name.
     pub fn leave(&self) {
-        self.state.borrow_mut().turn = None;
-        if let Some(student) = self.state.borrow_mut().student.take() {
+        if let Some(student) = &self.store.get().student {
             platform::text_storage().remove(&storage_key(&student.id, ""));
         }
+        self.store.reduce_mut(|state| (state.student, state.turn) = (None, None));
         platform::mark_root(UNDER_WAY, false);
     }
 
     pub async fn open_task(self: &Rc<Self>, at: usize) -> Result<()> {
         match self.assignment()?.tasks[at].pool {
-            Some(_) => self.open_exercise(at)?,
+            Some(_) => self.store.reduce_mut(|state| state.open_exercise(at))?,
             None => self.open_content(at).await?,
         }
         // A reload and Back return to the list of tasks. That is worth an entry also in a frame.
@@ -124,32 +126,29 @@ impl Homework {
     /// Opens a lesson, a challenge or a level in its own tab.
     async fn open_content(self: &Rc<Self>, at: usize) -> Result<()> {
         let Some(name) =
-            self.state.borrow().student.as_ref().map(|it| it.submission.student.clone())
+            self.store.get().student.as_ref().map(|it| it.submission.student.clone())
         else {
             return Ok(());
         };
         let assignment = self.assignment()?;
         let (task, this) = (&assignment.tasks[at], Rc::clone(self));
         let text = task.with_images(&task.text_for(&name)?);
-        let level = self.state.borrow().student.as_ref().and_then(|it| it.level(at));
+        let level = self.store.get().student.as_ref().and_then(|it| it.level(at));
         let give = self.receiver(name, Rc::clone(&assignment), at);
         let place =
             text!("Task {number} of {count}", number = at + 1, count = assignment.tasks.len());
         let task = OpenTask {
-            origin: Origin::Task { name: place, address: self.state.borrow().address.clone() },
+            origin: Origin::Task { name: place, address: self.store.get().address.clone() },
             home: HOMEWORK,
-            progress: Box::new(move || {
-                let student = &this.state.borrow().student;
+            progress: Rc::new(move || {
+                let student = &this.store.get().student;
                 student
                     .as_ref()
                     .map(|it| it.submission.progress_in(&assignment.tasks[at].name))
                     .unwrap_or_default()
             }),
             recorder: proof_of_run,
-            is_preview: self
-                .state
-                .borrow()
-                .student
+            is_preview: self.store.get()                .student
                 .iter()
                 .flat_map(|it| &it.course)
                 .any(|it| it.is_preview),
@@ -172,12 +171,12 @@ impl Homework {
 
     /// Closes the open task after Back.
     pub fn follow_history(&self) {
-        if self.state.borrow().student.is_none() || platform::fragment().contains(IN_TASK) {
+        if self.store.get().student.is_none() || platform::fragment().contains(IN_TASK) {
             return;
         }
         let lessons = Lessons::of(&self.driver);
-        if self.state.borrow_mut().turn.take().is_some() {
-            self.driver.redraw();
+        if self.store.get().turn.is_some() {
+            self.store.reduce_mut(|state| state.turn = None);
         } else if lessons.state(|it| it.open.as_ref().is_some_and(|open| open.origin.is_task())) {
             lessons.leave_lesson();
         } else if self.driver.open_in(CHALLENGES).is_some() {
@@ -192,14 +191,12 @@ impl Homework {
         assignment: Rc<Assignment>,
         task: usize,
     ) -> Callback<(Point, Result<String>)> {
-        let this = Rc::clone(self);
-        Callback::from(move |(point, given)| {
-            let state = &mut *this.state.borrow_mut();
+        self.store.reduce_mut_callback_with(move |state, (point, given)| {
             let is_same = |it: &&mut Student| {
                 it.submission.student == name && Rc::ptr_eq(&it.assignment, &assignment)
             };
             if let Some(Err(error)) =
-                state.student.as_mut().filter(is_same).map(|it| it.give(task, point, given))
+                state.student_mut().filter(is_same).map(|it| it.give(task, point, given))
             {
                 state.problem = Some(error.message);
             }

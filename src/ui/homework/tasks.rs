@@ -7,11 +7,11 @@ use yew::prelude::*;
 use super::fields::{back, back_to, files, on, problem, use_homework};
 use super::state::Homework;
 use super::{exercise, is_awaited};
-use crate::ui::driver::Feature;
+use crate::ui::driver::Service;
 use crate::ui::host::controls;
 use crate::ui::lessons::open_tab;
 use crate::ui::platform;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::fields::typed;
 use crate::ui::widgets::hooks::use_text;
 use ringscope_course::homework::{CourseSystem, Mark, MarkedTask, Student, Submission, points};
@@ -20,11 +20,12 @@ use ringscope_page::text;
 
 #[component]
 pub fn Tasks(props: &PanelProps) -> Html {
-    let (homework, name) = (use_homework(props, HOMEWORK), use_text(""));
-    if props.is_hidden {
+    let panel = &use_panel(props);
+    let (homework, name) = (use_homework(panel, HOMEWORK), use_text(""));
+    if panel.is_hidden {
         return Html::default();
     }
-    let state = homework.state.borrow();
+    let state = homework.store.get();
     if let Some((turn, student)) = state.turn.as_ref().zip(state.student.as_ref()) {
         return exercise::of_student(turn, student, &homework);
     }
@@ -32,9 +33,9 @@ pub fn Tasks(props: &PanelProps) -> Html {
         <>
             <div class="lesson homework">
                 if state.assignment.as_ref().is_some_and(|it| it.tasks == state.draft.tasks) {
-                    { back_to(ASSIGN, text!("Edit the assignment"), &props.driver) }
+                    { back_to(ASSIGN, text!("Edit the assignment"), &panel.driver) }
                 } else if state.student.is_none() && !is_awaited() {
-                    { back(&props.driver) }
+                    { back(&panel.driver) }
                 }
                 <h3 id="homework-title" tabindex="-1">{ state.assignment.as_ref().map_or(text!("Homework"), |it| &it.title) }</h3>
                 { problem(&homework) }
@@ -46,13 +47,13 @@ pub fn Tasks(props: &PanelProps) -> Html {
                 } else if state.assignment.is_some() {
                     { name_form(&name, &homework) }
                     <div>{ files("choose-work", text!("Continue from a saved file"), &homework, Homework::open_files) }</div>
-                    <div><button type="button" id="to-grades" class="link" onclick={open_tab(GRADE, &props.driver)}>{ text!("For lecturers: grade submissions") }</button></div>
+                    <div><button type="button" id="to-grades" class="link" onclick={open_tab(GRADE, &panel.driver)}>{ text!("For lecturers: grade submissions") }</button></div>
                 } else {
                     <p>{ text!("Open the file of your assignment, or drop it onto the page.") }</p>
                     <div>{ files("choose-assignment", text!("Choose a file"), &homework, Homework::open_files) }</div>
                 }
             </div>
-            if let Some(student @ Student { course: Some(course), .. }) = &state.student {
+            if let Some(student @ Student { course: Some(course), .. }) = state.student.as_deref() {
                 { course_status(student, course, &homework) }
             }
         </>
@@ -151,9 +152,11 @@ fn course_status(student: &Student, course: &CourseSystem, homework: &Rc<Homewor
         ),
     };
     let onclick = on(homework, async move |it| {
-        let Some(student) = &mut it.state.borrow_mut().student else { return Ok(()) };
-        student.submission.is_handed_in |= hands_in;
-        student.store(true)
+        it.store.reduce_mut(|state| {
+            let Some(student) = state.student_mut() else { return Ok(()) };
+            student.submission.is_handed_in |= hands_in;
+            student.store(true)
+        })
     });
     // In Moodle, an early click would end the attempt without a point.
     let disabled = hands_in && student.submission.tasks.is_empty();
@@ -177,15 +180,13 @@ fn as_text(submission: &Submission) -> String {
 
 fn hand_in(student: &Student, homework: &Rc<Homework>) -> Html {
     let save = on(homework, async |it| {
-        let Some(Student { submission, .. }) = &it.state.borrow().student else { return Ok(()) };
+        let state = it.store.get();
+        let Some(Student { submission, .. }) = state.student.as_deref() else { return Ok(()) };
         let title = format!("{} {}", submission.assignment, submission.student);
         let name = platform::file_name(&title, "json");
         platform::save_file_or_text(&name, submission.to_text().as_bytes(), &as_text(submission))
     });
-    let leave = homework.driver.on_click(|driver| {
-        Homework::of(driver).leave();
-        driver.redraw();
-    });
+    let leave = homework.driver.on_click(|driver| Homework::of(driver).leave());
     let is_alone = student.course.is_none();
     html! {
         <section class="own-lesson">

@@ -4,11 +4,11 @@
 use yew::prelude::*;
 
 use crate::sim::World;
-use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::driver::{large_store, Handle};
 use crate::ui::platform;
 use crate::ui::widgets::popovers;
 use ringscope_page::address::without_embed;
-use ringscope_page::session::Action;
+use ringscope_page::session::{PageSession, Action};
 use ringscope_page::text;
 
 pub fn is_embedded() -> bool {
@@ -55,25 +55,28 @@ pub fn start_again(act: Callback<MouseEvent>) -> Html {
 }
 
 /// The cluster that the page opened with, and whether it was playing.
+#[derive(Default)]
 pub struct FirstCluster {
-    driver: Access,
-    world: World,
+    world: Option<World>,
     was_playing: bool,
 }
 
-impl Feature for FirstCluster {
-    fn new(driver: Access) -> Self {
-        let (world, was_playing) = (driver.session().world().clone(), driver.session().playing);
-        Self { driver, world, was_playing }
-    }
-}
+large_store!(FirstCluster);
 
 impl FirstCluster {
+    pub fn keep(driver: &Handle) {
+        driver.init_store(|| {
+            driver.ask(|it: &PageSession| Self { world: Some(it.world().clone()), was_playing: it.playing })
+        });
+    }
+
     /// Shows it again, and offers to undo that.
     pub fn restore(driver: &Handle) {
-        let this = Self::of(driver);
-        this.driver.session_mut().replace(this.world.clone());
-        this.driver.session_mut().set_playback(this.was_playing);
+        let Self { world: Some(world), was_playing } = &*driver.get() else { return };
+        driver.change(|session| {
+            session.replace(world.clone());
+            session.set_playback(*was_playing);
+        });
         driver.perform(Action::OfferUndo(true));
     }
 }

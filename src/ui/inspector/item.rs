@@ -12,7 +12,7 @@ use crate::storage::{Applied, Version};
 use crate::ui::driver::Handle;
 use crate::ui::widgets::links::{held_html, named, node_link};
 use crate::ui::widgets::terms::Terms;
-use crate::ui::widgets::{PanelProps, with_nodes};
+use crate::ui::widgets::{use_panel, PanelProps, with_nodes};
 use ringscope_page::drawing::labels::shortened;
 use ringscope_page::inspector::VersionName;
 use ringscope_page::item::copies;
@@ -24,7 +24,8 @@ use ringscope_page::text::counts::names;
 
 #[component]
 pub(super) fn ItemDetails(props: &PanelProps) -> Html {
-    let scene = &props.view.scene;
+    let panel = &use_panel(props);
+    let scene = &panel.view.scene;
     let _names = scene.names.apply();
     let Some(focus) = &scene.focus else {
         return html! { <p class="hint">{ text!("Put or get an item to see its replicas here.") }</p> };
@@ -32,7 +33,7 @@ pub(super) fn ItemDetails(props: &PanelProps) -> Html {
     let (table, key) = lines::names(&focus.key);
     let line = |line: Line, label: &'static str| {
         // If the command is refused, the command history has the reason.
-        let onclick = props.driver.on_click(move |driver| drop(driver.run(&line)));
+        let onclick = panel.driver.on_click(move |driver| drop(driver.run(&line)));
         html! { <button type="button" class="small" {onclick}>{ label }</button> }
     };
     html! {
@@ -45,9 +46,9 @@ pub(super) fn ItemDetails(props: &PanelProps) -> Html {
                     { line(lines::delete(&table, &key), text!("Delete")) }
                 }
             </div>
-            { replicas(focus, &props.driver) }
-            { ring_position(scene, focus, &props.driver) }
-            { entries(focus, &props.driver) }
+            { replicas(focus, &panel.driver) }
+            { ring_position(scene, focus, &panel.driver) }
+            { entries(focus, &panel.driver) }
         </section>
     }
 }

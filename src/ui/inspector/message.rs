@@ -7,7 +7,7 @@ use yew_autoprops::autoprops;
 use super::facts;
 use crate::base::{MessageId, Result};
 use crate::scenario::Line;
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::why;
 use crate::ui::widgets::fields::{attempt, problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
@@ -45,7 +45,7 @@ pub(super) fn details(about: &MessageFacts, offers_why: bool, driver: &Handle) -
             <h3>{ text!("Message {message}: {kind}", message, kind = message_name(*kind)) }<span class="badge-word">{ state }</span></h3>
             <p class="hint">{ meaning(*kind) }</p>
             if about.is_under_way {
-                <Actions message={*message} driver={driver.clone()} />
+                <Actions message={*message} />
             }
             { facts([
                 (text!("From"), address_link(driver, about.from)),
@@ -71,7 +71,8 @@ pub(super) fn details(about: &MessageFacts, offers_why: bool, driver: &Handle) -
 /// Buttons that drop, duplicate or delay the message.
 #[autoprops]
 #[component]
-fn Actions(message: &MessageId, driver: &Handle) -> Html {
+fn Actions(message: &MessageId) -> Html {
+    let driver = &use_driver();
     let span = use_text("50ms");
     let error = use_message();
     let message = *message;

@@ -12,7 +12,7 @@ use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::widgets::hooks::reveal;
 use crate::ui::widgets::links::{node_link, request_link};
-use crate::ui::widgets::{Draw, PanelProps};
+use crate::ui::widgets::{use_panel, Draw, PanelContext, PanelProps};
 use item::ItemDetails;
 use ringscope_page::inspector::{Inspected, inspect};
 use ringscope_page::session::selection::Selection;
@@ -22,14 +22,14 @@ const PHONE: &str = "(max-width: 599.98px)";
 
 part!(
     pub INSPECTOR: Draw =
-        |props| html! { <InspectPanel ..props.clone() /> },
-    in inspector
+        |panel| html! { <InspectPanel ..panel.props() /> }, in inspector
 );
 
 #[component]
 fn InspectPanel(props: &PanelProps) -> Html {
+    let panel = &use_panel(props);
     // A link far down leads to another selection, which is read from its top.
-    use_effect_with(props.view.scene.selected.clone(), |selected| {
+    use_effect_with(panel.view.scene.selected.clone(), |selected| {
         reveal("#inspector .panel > *");
         // On a phone, only the heading is in view below the ring.
         if matches!(selected, Some(Selection::Node(_))) && platform::matches_media(PHONE) {
@@ -38,12 +38,12 @@ fn InspectPanel(props: &PanelProps) -> Html {
             });
         }
     });
-    if props.is_hidden {
+    if panel.is_hidden {
         return Html::default();
     }
-    let scene = &props.view.scene;
+    let scene = &panel.view.scene;
     let _names = scene.names.apply();
-    let (view, driver) = (props.view.clone(), props.driver.clone());
+    let (view, driver) = (panel.view.clone(), panel.driver.clone());
     let selected = scene.selected.clone();
     match (&driver.ask(inspect), &selected) {
         (Some(Inspected::Node(facts)), Some(Selection::Node(node)))
@@ -61,19 +61,19 @@ fn InspectPanel(props: &PanelProps) -> Html {
                    Move the time slider closer to it, or select something else.") }
             </p>
         },
-        (Some(Inspected::Item), _) => html! { <ItemDetails {view} {driver} /> },
+        (Some(Inspected::Item), _) => html! { <ItemDetails {view} /> },
         _ => html! {
             <>
-                <ItemDetails {view} {driver} />
-                { overview(props) }
+                <ItemDetails {view} />
+                { overview(panel) }
             </>
         },
     }
 }
 
 /// Lists nodes and requests to select, while nothing is selected.
-fn overview(props: &PanelProps) -> Html {
-    let (view, driver) = (&props.view, &props.driver);
+fn overview(panel: &PanelContext) -> Html {
+    let (view, driver) = (&panel.view, &panel.driver);
     let nodes = view.scene.seated().map(|status| status.node);
     html! {
         <section class="details" aria-label={text!("Nodes and requests")}>

@@ -14,7 +14,7 @@ use crate::scenario::Line;
 use crate::sim::{NodeRole, NodeStatus};
 use crate::ui::cluster::node_tables;
 use crate::ui::cluster::ownership::{Choice, Choices};
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::ring::state_words;
 use crate::ui::widgets::fields::{attempt, problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
@@ -39,12 +39,12 @@ pub(super) fn details(node: NodeId, facts: &NodeFacts, view: &Rc<View>, driver: 
             <h3><i class="swatch large" style={palette::style(node)} />{ text!("Node {node}", node) }
                 <span class="badge-word">{ state_words(status) }</span></h3>
             if !status.standing.is_over() {
-                <Actions status={status.clone()} driver={driver.clone()} />
-                <Choices driver={driver.clone()} choices={changes(scene, status)} />
+                <Actions status={status.clone()} />
+                <Choices choices={changes(scene, status)} />
             }
             { about(scene, status, driver.ask(StoredOn(node))) }
             if scene.has(Capability::Tokens) { { ranges(scene, node) } }
-            <Items {node} view={Rc::clone(view)} driver={driver.clone()} />
+            <Items {node} view={Rc::clone(view)} />
             { hints(facts, driver) }
             { views(scene, facts, node, driver) }
         </section>
@@ -54,7 +54,8 @@ pub(super) fn details(node: NodeId, facts: &NodeFacts, view: &Rc<View>, driver: 
 /// Buttons that cause or end faults of the node.
 #[autoprops]
 #[component]
-fn Actions(status: &NodeStatus, driver: &Handle) -> Html {
+fn Actions(status: &NodeStatus) -> Html {
+    let driver = &use_driver();
     let error = use_message();
     let node = status.node;
     let button = |line: Line, label: &'static str, class: &'static str| {
@@ -197,14 +198,13 @@ fn short(token: Token) -> String {
 struct ItemsProps {
     node: NodeId,
     view: Rc<View>,
-    driver: Handle,
 }
 
 /// Lists the first items that the node stores, or those that match the search.
 #[component]
 fn Items(props: &ItemsProps) -> Html {
-    let text = use_text("");
-    let keys = props.driver.ask(ItemsOf { node: props.node, search: text.trim() });
+    let (driver, text) = (use_driver(), use_text(""));
+    let keys = driver.ask(ItemsOf { node: props.node, search: text.trim() });
     let title = if text.trim().is_empty() { text!("Items") } else { text!("Items found") };
     html! {
         <section class="held stack">
@@ -213,7 +213,7 @@ fn Items(props: &ItemsProps) -> Html {
                 <input id="item-search" type="search" aria-label={text!("Search keys on this node")}
                     placeholder={text!("Search keys")} value={(*text).clone()} oninput={typed(&text)} />
             </div>
-            <div class="links">{ for keys.iter().map(|key| item_link(&props.driver, key)) }</div>
+            <div class="links">{ for keys.iter().map(|key| item_link(&driver, key)) }</div>
             if keys.is_empty() {
                 <p class="hint">
                     { if text.trim().is_empty() { text!("No items stored yet") } else { text!("No \

@@ -1,10 +1,10 @@
 //! Passes the reader's answers, and a lecturer's keys, to the open lesson.
 
+use crate::ui::widgets::PresentMode;
 use std::rc::Rc;
 
 use super::state::Lessons;
 use crate::base::NodeId;
-use crate::ui::platform;
 use ringscope_course::lessons::LessonProgress;
 use ringscope_course::lessons::progress::Asking;
 use ringscope_page::session::Cue;
@@ -14,7 +14,7 @@ impl Lessons {
         self.change(|lessons| {
             let open = lessons.open.as_mut();
             let answer = open.and_then(|it| it.confirm(&mut self.driver.session_mut()));
-            self.keep(lessons, answer.as_ref().map(|(question, _)| *question));
+            lessons.keep(answer.as_ref().map(|(question, _)| *question));
             if let (Some(answer), Some(task)) = (answer, &lessons.task) {
                 task.on_answer.emit(answer);
             }
@@ -46,16 +46,16 @@ impl Lessons {
             lessons.focus = (open.step != step).then(|| "lesson-step".to_owned());
         });
         self.run_next_commands();
-        self.driver.redraw();
     }
 
     pub(super) fn follow_present_mode(&self) {
-        let (mut lessons, is_on) =
-            (self.state.borrow_mut(), platform::is_root_marked("data-projector"));
-        if let Some(open) = lessons.open.as_mut().filter(|open| open.is_presented != is_on) {
-            (open.is_presented, open.asking) = (is_on, Asking::default());
-            lessons.revision += 1;
-            lessons.focus = is_on.then(|| "lesson-step".to_owned());
+        let is_on = PresentMode::is_on(&self.driver);
+        if self.state(|it| it.open.as_ref().is_some_and(|open| open.is_presented != is_on)) {
+            self.change(|lessons| {
+                let Some(open) = &mut lessons.open else { return };
+                (open.is_presented, open.asking) = (is_on, Asking::default());
+                lessons.focus = is_on.then(|| "lesson-step".to_owned());
+            });
         }
     }
 }

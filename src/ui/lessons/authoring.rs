@@ -7,7 +7,6 @@ use super::state::Lessons;
 use crate::lab::challenge::File;
 use crate::lesson::Lesson;
 use crate::scenario;
-use crate::ui::driver::Feature;
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::widgets::draft;
@@ -30,7 +29,7 @@ impl Lessons {
     /// Opens the editor with the text of the lesson opened last, or with the user's draft.
     pub fn write_lesson(self: &Rc<Self>, is_opened: bool) {
         let text = self.state(|lessons| lessons.text.clone().filter(|_| is_opened));
-        Handover::of(&self.driver).edit(text.as_deref());
+        Handover::edit(&self.driver, text.as_deref());
     }
 
     /// Returns the reader's draft, if there is one.
@@ -41,7 +40,7 @@ impl Lessons {
     /// Opens a draft as its readers will see it.
     pub fn try_lesson(self: &Rc<Self>, text: &str) {
         if File::is_in(text) {
-            return Handover::of(&self.driver).play(DRAFT, text);
+            return Handover::play(&self.driver, DRAFT, text);
         }
         let (this, text) = (Rc::clone(self), text.to_owned());
         wasm_bindgen_futures::spawn_local(async move {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::Handover;
@@ -11,12 +12,12 @@ use super::drafts::{self, OtherDrafts};
 use super::on;
 use super::preview::preview;
 use crate::lesson::{Lesson, Mistake};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Handle};
 use crate::ui::platform;
 use crate::ui::widgets::code_field::CodeField;
 use crate::ui::widgets::fields::edit;
 use crate::ui::widgets::hooks::{use_flag, use_text};
-use crate::ui::widgets::manual;
+use crate::ui::widgets::{use_panel, manual};
 use crate::ui::widgets::{PanelProps, draft as stored};
 use ringscope_course::homework::Task;
 use ringscope_course::lessons::draft::EXAMPLE;
@@ -31,19 +32,21 @@ const NAMES: [&str; 6] = ["first", "second", "third", "fourth", "fifth", "sixth"
 
 /// Returns the text that the editor opens with.
 fn first_text(driver: &Handle) -> String {
-    let given = Handover::of(driver).to_edit.take();
+    let given = Handover::change(driver, |it| it.to_edit.take());
     given.or_else(|| stored::read(DRAFT_KEY)).unwrap_or_else(|| EXAMPLE.to_owned())
 }
 
 #[component]
 pub fn LessonEditor(props: &PanelProps) -> Html {
-    let first = use_memo((), |()| first_text(&props.driver));
+    let panel = &use_panel(props);
+    let first = use_memo((), |()| first_text(&panel.driver));
     let text = use_text(&first);
     // A copy becomes the draft only with its first change.
-    let is_copy = use_mut_ref(|| stored::read(DRAFT_KEY).is_some_and(|own| own != *first));
-    let own_draft = stored::read(DRAFT_KEY).filter(|_| *is_copy.borrow());
+    let is_copy = use_state_eq(|| stored::read(DRAFT_KEY).is_some_and(|own| own != *first));
+    let own_draft = stored::read(DRAFT_KEY).filter(|_| *is_copy);
     let on_change = edit(&text, move |text, typed: String| {
-        if is_copy.replace(false) {
+        if *is_copy {
+            is_copy.set(false);
             drafts::set_aside();
         }
         drafts::take_out(&typed);
@@ -61,7 +64,7 @@ pub fn LessonEditor(props: &PanelProps) -> Html {
                 <OtherDrafts own={own_draft} text={(*text).clone()} />
                 <CodeField id={EDITOR} label={text!("Lesson text")} language="lesson" code={(*text).clone()}
                     {on_change} />
-                { buttons(&text, &draft, &props.driver) }
+                { buttons(&text, &draft, &panel.driver) }
             </div>
             <div class="lesson-result column">
                 if draft.challenge.is_some() {
@@ -79,7 +82,7 @@ pub fn LessonEditor(props: &PanelProps) -> Html {
                     </p>
                 }
                 if let Some(lesson) = &draft.lesson {
-                    { result(&text, lesson, check.as_ref().as_ref(), &shows_events, &props.driver) }
+                    { result(&text, lesson, check.as_ref().as_ref(), &shows_events) }
                 }
             </div>
         </div>
@@ -120,16 +123,11 @@ fn buttons(text: &UseStateHandle<String>, draft: &Rc<Draft>, driver: &Handle) ->
 #[hook]
 fn use_check(text: &UseStateHandle<String>, draft: &Rc<Draft>) -> Rc<Option<Check>> {
     let check = use_state(|| Rc::new(None::<Check>));
-    let latest = use_mut_ref(String::new);
-    latest.replace((**text).clone());
     let (setter, draft) = (check.setter(), Rc::clone(draft));
-    use_effect_with((**text).clone(), move |text| {
-        let text = text.clone();
-        platform::after(PAUSE_MS, move || {
-            if *latest.borrow() == text {
-                setter.set(Rc::new(draft.lesson.as_ref().map(Check::of)));
-            }
-        });
+    use_effect_with((**text).clone(), move |_| {
+        let run = move || setter.set(Rc::new(draft.lesson.as_ref().map(Check::of)));
+        let pause = Timeout::new(PAUSE_MS, run);
+        move || drop(pause)
     });
     Rc::clone(&check)
 }
@@ -176,7 +174,6 @@ fn result(
     lesson: &Lesson,
     check: Option<&Check>,
     shows_events: &UseStateHandle<bool>,
-    driver: &Handle,
 ) -> Html {
     let choice = |events: bool, id: &'static str, label: &'static str| {
         let state = shows_events.clone();
@@ -191,7 +188,7 @@ fn result(
                 { choice(false, "show-preview", text!("Preview")) }
                 { choice(true, "show-goal-events", text!("Events for goals")) }
             </div>
-            if **shows_events { { events(text, check) } } else { { preview(lesson, check, driver) } }
+            if **shows_events { { events(text, check) } } else { { preview(lesson, check) } }
         </>
     }
 }

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::ui::platform;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::transcript::{Entry, Outcome};
 use ringscope_page::text;
@@ -11,9 +11,9 @@ use ringscope_page::text;
 /// Number of requests in the list.
 const MAX_LISTED: usize = 12;
 
-pub fn endpoint(props: &PanelProps) -> Html {
-    let requests = props.view.transcript.iter().filter(|entry| entry.request.is_some());
-    let listed: Vec<Html> = requests.take(MAX_LISTED).map(|entry| request(entry, props)).collect();
+pub fn endpoint(panel: &PanelContext) -> Html {
+    let requests = panel.view.transcript.iter().filter(|entry| entry.request.is_some());
+    let listed: Vec<Html> = requests.take(MAX_LISTED).map(|entry| request(entry, panel)).collect();
     let address = platform::window().location().origin().unwrap_or_default();
     html! {
         <section id="endpoint" aria-label={text!("Requests of your application")}>
@@ -28,7 +28,7 @@ pub fn endpoint(props: &PanelProps) -> Html {
     }
 }
 
-fn request(entry: &Entry, props: &PanelProps) -> Html {
+fn request(entry: &Entry, panel: &PanelContext) -> Html {
     let (class, words) = match &entry.outcome {
         Outcome::Failed(words) => ("failed", words.clone()),
         // The last line says how the request went. The lines before it are the item.
@@ -36,7 +36,7 @@ fn request(entry: &Entry, props: &PanelProps) -> Html {
         _ => ("pending", text!("Waiting for the response…").to_owned()),
     };
     let request = entry.request;
-    let look = props.driver.on_click(move |driver| driver.select(request.map(Selection::Request)));
+    let look = panel.driver.on_click(move |driver| driver.select(request.map(Selection::Request)));
     html! {
         <li key={entry.number} {class}>
             <button type="button" class="quiet" onclick={look} title={text!("Show request details")}>

@@ -8,7 +8,6 @@ use super::Handover;
 use super::place::{has_place_in_tab, lesson_of_entry, place_in_tab};
 use super::state::Lessons;
 use crate::lab::challenge;
-use crate::ui::driver::Feature;
 use crate::ui::lessons::course::Index;
 use crate::ui::{platform, share};
 use ringscope_course::chapters::progress::note_opened;
@@ -20,7 +19,7 @@ use ringscope_page::text;
 impl Lessons {
     /// Opens a lesson that the user chose, and moves the focus to its title.
     pub fn choose_lesson(self: &Rc<Self>, name_or_url: &str) {
-        self.state.borrow_mut().focus = Some("lesson-title".to_owned());
+        self.focus_next("lesson-title");
         let (lessons, name_or_url) = (Rc::clone(self), name_or_url.to_owned());
         wasm_bindgen_futures::spawn_local(async move {
             match lessons.load_lesson(&name_or_url).await {
@@ -37,7 +36,7 @@ impl Lessons {
             && let Some(name) = lesson_of_entry()
         {
             self.save_place();
-            self.state.borrow_mut().entry = Some(name.clone());
+            self.change(|lessons| lessons.entry = Some(name.clone()));
             self.open_entry(name).await;
         }
     }
@@ -70,7 +69,7 @@ impl Lessons {
     /// Fetches a lesson by its name or address.
     async fn load_lesson(self: &Rc<Self>, name: &str) -> Result<(Origin, String), LessonError> {
         self.change(|lessons| (lessons.trouble, lessons.fetching) = (None, Some(name.to_owned())));
-        let course = Index::of(&self.driver).fetch().await;
+        let course = Index::fetch(&self.driver).await;
         if own_text::is_name(name) {
             let text = share::text_of_link()
                 .await
@@ -90,7 +89,7 @@ impl Lessons {
                 });
                 let found =
                     found.ok_or_else(|| LessonError::new(name, text!("Lesson not found.")))?;
-                note_opened(&mut **self.storage.borrow_mut(), found);
+                note_opened(&mut *platform::text_storage(), found);
                 (Origin::Own(found.name().to_owned()), found.address())
             }
             other => (other.clone(), other.name().to_owned()),
@@ -110,13 +109,13 @@ impl Lessons {
             Some(bytes) => platform::text_of(&name, &bytes).await.ok(),
             None => None,
         };
-        self.state.borrow_mut().focus = Some("lesson-title".to_owned());
+        self.focus_next("lesson-title");
         match text {
             Some(text) if LevelFile::is_in(&text) => {
-                Handover::of(&self.driver).build(&name, Some(text))
+                Handover::build(&self.driver, &name, Some(text))
             }
             Some(text) if challenge::File::is_in(&text) => {
-                Handover::of(&self.driver).play(&name, &text)
+                Handover::play(&self.driver, &name, &text)
             }
             Some(text) => self.begin_lesson(Origin::File(name), &text).await,
             None => self.show_error(LessonError::new(

@@ -1,7 +1,7 @@
 //! Leads the reader through a lesson: scrolls to what is new, and moves the focus to a new step, and on
 //! from a button that disappears.
 
-use std::cell::RefCell;
+use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::events::EventListener;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 use crate::ui::platform;
 
 /// The focused element of the panel, and the id of the nearest group around it that can take the focus.
-type Focused = Rc<RefCell<Option<(Element, String)>>>;
+type Focused = Rc<Cell<Option<(Element, String)>>>;
 
 /// The headings that take the focus if that group is gone too.
 const HEADINGS: [&str; 2] = ["lesson-title", "course-title"];
@@ -47,7 +47,7 @@ pub fn reveal_picture() {
 /// Scrolls the step to what has appeared in it. The picture stays in view.
 #[hook]
 pub fn use_news() {
-    let last = use_mut_ref(|| (None::<Element>, None::<Element>));
+    let last = use_memo((), |()| Cell::new((None::<Element>, None::<Element>)));
     use_effect(move || {
         let [first, news] = [platform::find("#lesson-step .part"), newest()];
         let before = last.replace((first.clone(), news.clone()));
@@ -89,7 +89,7 @@ fn is_picture_sticky() -> bool {
 
 #[hook]
 pub fn use_focus_in_panel() {
-    let focused: Focused = use_mut_ref(|| None);
+    let focused: Focused = use_memo((), |()| Cell::new(None));
     let watched = Rc::clone(&focused);
     use_effect_with((), move |()| {
         let listeners = listen(&watched);
@@ -106,7 +106,7 @@ fn listen(focused: &Focused) -> [EventListener; 3] {
             let element = event.target().and_then(|it| it.dyn_into::<Element>().ok());
             let group = |it: &Element| it.closest("[tabindex='-1'][id]").ok().flatten();
             let element = element.filter(|it| matches!(it.closest("#panel-lessons"), Ok(Some(_))));
-            entered.replace(element.map(|it| {
+            entered.set(element.map(|it| {
                 let group = group(&it).map(|group| group.id()).unwrap_or_default();
                 (it, group)
             }));
@@ -114,7 +114,7 @@ fn listen(focused: &Focused) -> [EventListener; 3] {
         // A click on the background gives up the focus on purpose.
         EventListener::new(&document, "pointerdown", move |event| {
             let target = event.target().and_then(|it| it.dyn_into::<web_sys::Node>().ok());
-            pressed.borrow_mut().take_if(|(element, _)| !element.contains(target.as_ref()));
+            pressed.set(pressed.take().filter(|(element, _)| element.contains(target.as_ref())));
         }),
         // A component with its own state can remove a button while the panel is not drawn again.
         EventListener::new(&document, "click", move |_| {
@@ -125,7 +125,9 @@ fn listen(focused: &Focused) -> [EventListener; 3] {
 }
 
 fn recover(focused: &Focused) {
-    let lost = focused.borrow_mut().take_if(|(element, _)| !element.is_connected());
+    let mut last = focused.take();
+    let lost = last.take_if(|(element, _)| !element.is_connected());
+    focused.set(last);
     let Some((_, group)) = lost.filter(|_| platform::document().has_focus().unwrap_or(false))
     else {
         return;

@@ -7,7 +7,7 @@ use super::head::{is_alone, listed};
 use super::list::choose;
 use super::on;
 use super::state::Lessons;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::lessons::course::{self, Index};
 use ringscope_course::lessons::LessonProgress;
 use ringscope_page::text;
@@ -74,7 +74,7 @@ fn onward(open: &LessonProgress, is_here: bool, driver: &Handle) -> Option<Onwar
         let name = listed(open, driver)?.name().to_owned();
         let (label, onclick) = match is_alone(open) {
             true => {
-                let course = Index::of(driver).course()?;
+                let course = Index::course(driver)?;
                 let next = course.lessons().skip_while(|it| it.name() != name).nth(1)?;
                 (text!("Next lesson").to_owned(), choose(next.name(), driver))
             }

@@ -1,10 +1,11 @@
 //! A goal: whether it is reached, and links to the events that decided it.
 
+use ringscope_page::session::PageSession;
 use yew::prelude::*;
 
 use super::on;
 use super::prose::{with_events, with_terms};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Handle};
 use crate::ui::lessons::Lessons;
 use crate::ui::widgets::terms::Terms;
 use ringscope_course::lessons::progress::Point;
@@ -43,7 +44,7 @@ pub fn goal(open: &LessonProgress, number: usize, terms: &Terms, driver: &Handle
         }
     };
     let explanation = match &open.goals[number] {
-        Shown::Open if open.has_used_all_buttons(&Lessons::of(driver).driver.session()) => {
+        Shown::Open if driver.ask(|session: &PageSession| open.has_used_all_buttons(session)) => {
             restart(text!("The order of the actions matters."))
         }
         Shown::Open if open.kept.goals[number] => {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::prose::words;
 use super::state::{Lessons, LessonsState};
 use super::{FRAME, on};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{OpenActivity, Handle};
 use crate::ui::host::controls;
 use crate::ui::lessons::course::Index;
 use crate::ui::platform;
@@ -47,7 +47,7 @@ pub fn back_label(lessons: &LessonsState) -> &'static str {
 /// Returns the entry of a lesson that comes with the page.
 pub fn listed(open: &LessonProgress, driver: &Handle) -> Option<Listed> {
     let Origin::Own(name) = &open.origin else { return None };
-    Index::of(driver).course()?.lessons().find(|it| it.name() == name).cloned()
+    Index::course(driver)?.lessons().find(|it| it.name() == name).cloned()
 }
 
 /// The language of a lesson, if it is known.

@@ -11,7 +11,7 @@ use super::on;
 use super::prose::{live_passages, words};
 use super::question::{question, verdict};
 use super::state::{Lessons, LessonsState};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::host::controls;
 use crate::ui::practice;
 use crate::ui::widgets::terms::Terms;
@@ -61,7 +61,7 @@ fn notices(lessons: &LessonsState, open: &LessonProgress, driver: &Handle) -> Ht
     html! {
         <>
             if open.step == 0 && !open.origin.is_task() { { controls::unsaved(&query_of(open)) } }
-            if lessons.is_storage_full.get() {
+            if lessons.is_storage_full {
                 <p class="notice" role="status" id="lesson-unsaved">
                     { text!("Your progress was not saved: the browser's storage is full.") }
                 </p>
@@ -104,7 +104,7 @@ fn step(open: &LessonProgress, language: Option<String>, driver: &Handle) -> Htm
             }
             Part::Lines(group) => buttons(open, *group, driver),
             Part::Goal(number) => goal(open, *number, &terms, driver),
-            Part::Exercise(line) => practice::block(line, driver),
+            Part::Exercise(line) => practice::block(line),
         };
         // The key contains the lesson's name, so that an answer chosen in one lesson is not shown
         // in another.

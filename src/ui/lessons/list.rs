@@ -1,11 +1,10 @@
 //! The ways to a lesson beside the course's map, and the way back there.
 
 use yew::prelude::*;
-use yew_autoprops::autoprops;
 
 use super::state::{Lessons, LessonsState};
 use super::{FRAME, on};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::lessons::course::Index;
 use crate::ui::platform;
 use crate::ui::widgets::fields::{chosen_files, typed};
@@ -33,7 +32,7 @@ pub fn choose(name: &str, driver: &Handle) -> Callback<MouseEvent> {
 
 /// Links to the page's own lessons, by their titles.
 pub fn links(driver: &Handle) -> Html {
-    let Some(course) = Index::of(driver).course() else { return Html::default() };
+    let Some(course) = Index::course(driver) else { return Html::default() };
     let link = |listed: &Listed| {
         let open = choose(listed.name(), driver);
         let href = FRAME.query(Some(listed.name()));
@@ -55,9 +54,9 @@ pub fn links(driver: &Handle) -> Html {
 }
 
 /// Opens a lesson from a URL or a file, or the editor for a new one.
-#[autoprops]
 #[component]
-pub fn CustomLesson(driver: &Handle) -> Html {
+pub fn CustomLesson() -> Html {
+    let driver = &use_driver();
     let address = use_text("");
     let (lessons, entered) = (Lessons::of(driver), address.clone());
     let submit = move |_: SubmitEvent| lessons.choose_lesson(&entered);

@@ -33,10 +33,10 @@ pub use list::open_tab;
 pub use prose::markdown;
 pub use state::Lessons;
 
-use super::driver::{Feature, Handle};
+use super::driver::{Service, Handle};
 use super::platform::parts::part;
 use super::widgets::frame::{Enter, Frame};
-use super::widgets::{Draw, Fill, PanelProps, Slot};
+use super::widgets::{Draw, Fill, PanelContext, Slot};
 use crate::base::Result;
 use ringscope_course::lessons::progress::{Recorder, needs_playground};
 use ringscope_course::lessons::{Origin, StoredProgress};
@@ -51,8 +51,8 @@ pub static FRAME: Frame = Frame {
     opening: &OPEN,
 };
 
-part!(pub LESSONS: Draw = |props| html! { <panel::LessonsPanel ..props.clone() /> }, in lessons);
-part!(pub EDITOR: Draw = |props| html! { <editor::LessonEditor ..props.clone() /> }, in editor);
+part!(pub LESSONS: Draw = |panel| html! { <panel::LessonsPanel ..panel.props() /> }, in lessons);
+part!(pub EDITOR: Draw = |panel| html! { <editor::LessonEditor ..panel.props() /> }, in editor);
 part!(OPEN: Enter = |driver| Box::pin(Lessons::of(driver).open_from_address()), in lessons);
 
 part!(CHOOSE: fn(&Handle, &str) = |driver, name| Lessons::of(driver).choose_lesson(name), in lessons);
@@ -66,16 +66,16 @@ pub async fn open_by_name(driver: &Handle, name: &str) -> Result<()> {
     CHOOSE.load().await.map(|choose| choose(driver, name))
 }
 
-fn fill(slot: Slot, props: &PanelProps) -> Html {
-    Lessons::of(&props.driver).state(|lessons| {
+fn fill(slot: Slot, panel: &PanelContext) -> Html {
+    Lessons::of(&panel.driver).state(|lessons| {
         let Some(open) = &lessons.open else { return Html::default() };
         match slot {
-            Slot::Header => head::header(lessons, open, &props.driver),
-            Slot::Menu => head::menu(lessons, open, &props.driver),
-            Slot::Moves(room) => picture::node_menu(lessons, open, room, props),
-            Slot::Board => picture::view(open, props),
-            Slot::Strip => picture::swap_button(open, props),
-            Slot::Drawer => lesson::reminder(open, &props.driver),
+            Slot::Header => head::header(lessons, open, &panel.driver),
+            Slot::Menu => head::menu(lessons, open, &panel.driver),
+            Slot::Moves(room) => picture::node_menu(lessons, open, room, panel),
+            Slot::Board => picture::view(open, panel),
+            Slot::Strip => picture::swap_button(open, panel),
+            Slot::Drawer => lesson::reminder(open, &panel.driver),
         }
     })
 }
@@ -85,12 +85,13 @@ fn on(driver: &Handle, act: impl Fn(&Rc<Lessons>) + 'static) -> Callback<MouseEv
     driver.on_click(move |driver| act(&Lessons::of(driver)))
 }
 
+#[derive(Clone)]
 pub struct OpenTask {
     pub origin: Origin,
     /// The tab that the task was opened from.
     pub home: Tab,
     /// Returns the student's answers, and the goals or stars that count.
-    pub progress: Box<dyn Fn() -> StoredProgress>,
+    pub progress: Rc<dyn Fn() -> StoredProgress>,
     pub recorder: Recorder,
     /// Whether a course system shows it before the attempt.
     pub is_preview: bool,
@@ -104,7 +105,7 @@ impl Lessons {
     pub async fn open_task(self: &Rc<Self>, task: OpenTask, text: &str) {
         let origin = task.origin.clone();
         self.put_aside();
-        self.state.borrow_mut().task = Some(task);
+        self.change(|lessons| lessons.task = Some(task));
         self.begin_lesson(origin, text).await;
         self.change(|lessons| {
             // The assignment keeps answers and goals, which tell the step.

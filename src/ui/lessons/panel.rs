@@ -6,9 +6,9 @@ use yew_autoprops::autoprops;
 use super::focus::{self, use_focus_in_panel};
 use super::state::{Lessons, LessonsState};
 use super::{endpoint, lesson, list, on};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::lessons::course::{self, Index};
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::terms::glossary;
 use crate::ui::{host, platform};
 use ringscope_course::lessons::{GoalNews, LessonError, Origin};
@@ -16,30 +16,30 @@ use ringscope_page::text;
 
 #[component]
 pub fn LessonsPanel(props: &PanelProps) -> Html {
-    let (view, driver) = (&props.view, &props.driver);
+    let panel = &use_panel(props);
+    let (view, driver) = (&panel.view, &panel.driver);
     let lessons = Lessons::of(driver);
     use_focus_in_panel();
     let (opening, listing) = (lessons.clone(), lessons.clone());
     use_effect_with((), move |()| wasm_bindgen_futures::spawn_local(opening.open_from_address()));
-    let index = Index::of(driver);
-    use_effect_with(props.is_hidden, move |is_hidden| {
-        if *is_hidden { listing.give_way() } else { index.prefetch() }
+    use_effect_with(panel.is_hidden, move |is_hidden| {
+        if *is_hidden { listing.give_way() } else { Index::prefetch(&listing.driver) }
     });
-    if props.is_hidden {
+    if panel.is_hidden {
         return Html::default();
     }
     let is_here = lessons.is_here();
     let is_listed = lessons.state(|state| state.open.is_none() && state.trouble.is_none());
     let terms = if is_listed { 0 } else { glossary(driver).0.len() };
     let (aloud, revision) =
-        lessons.state(|state| (state.news.as_ref().map(announcement), state.revision));
+        lessons.state(|state| (state.news.as_ref().map(announcement), state.revision()));
     html! {
         <>
             <p class="aloud" role="status">{ aloud.unwrap_or_default() }</p>
             if is_listed && view.live.is_some() {
-                { endpoint::endpoint(props) }
+                { endpoint::endpoint(panel) }
             }
-            <Contents driver={driver.clone()} {revision} {is_here} {terms} />
+            <Contents {revision} {is_here} {terms} />
             if is_listed { { course::map(driver) } }
         </>
     }
@@ -57,13 +57,13 @@ fn announcement(report: &GoalNews) -> String {
 #[autoprops]
 #[component]
 fn Contents(
-    driver: &Handle,
     revision: u32,
     /// Whether the page shows the lesson's cluster.
     is_here: bool,
     /// The size of the glossary, which arrives later.
     terms: usize,
 ) -> Html {
+    let driver = &use_driver();
     let lessons = Lessons::of(driver);
     focus::use_news();
     use_effect_with((revision, is_here, terms), move |_| {
@@ -113,7 +113,7 @@ fn problem(error: &LessonError, lessons: &LessonsState, driver: &Handle) -> Html
                     </button>
                 </div>
             }
-            <list::CustomLesson driver={driver.clone()} />
+            <list::CustomLesson />
         </>
     }
 }

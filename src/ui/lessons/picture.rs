@@ -9,18 +9,18 @@ use yew_autoprops::autoprops;
 use super::on;
 use super::state::{Lessons, LessonsState};
 use crate::base::NodeId;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::platform;
 use crate::ui::ring::menu::{beside, escape};
 use crate::ui::views::{self, Views};
 use crate::ui::widgets::hooks::use_size;
-use crate::ui::widgets::{PanelProps, overlap, tone_class};
+use crate::ui::widgets::{use_panel, PresentMode, PanelContext, PanelProps, overlap, tone_class};
 use ringscope_course::lessons::LessonProgress;
 use ringscope_course::lessons::progress::Pictures;
 use ringscope_page::address::{Address, Panel};
 use ringscope_page::drawing::geometry::CENTRE;
 use ringscope_page::ring::layout::Layout;
-use ringscope_page::session::{Action, Tool};
+use ringscope_page::session::{PageSession, Action, Tool};
 use ringscope_page::text;
 use ringscope_page::views::Kind;
 
@@ -32,7 +32,7 @@ fn has_views() -> bool {
 }
 
 /// The view, if it is shown instead of the ring or may be beside it. The style sheet decides on the room.
-pub fn view(open: &LessonProgress, props: &PanelProps) -> Html {
+pub fn view(open: &LessonProgress, panel: &PanelContext) -> Html {
     if let Some(given) = open.overlap() {
         return html! { <Overlap key={format!("{given:?}")} {given} has_read={!open.has_open_question()} /> };
     }
@@ -40,7 +40,7 @@ pub fn view(open: &LessonProgress, props: &PanelProps) -> Html {
     let class = classes!(is_view_first.then_some("is-first"), needs_both.then_some("is-beside"));
     html! {
         if (is_view_first || needs_both) && has_views() {
-            <views::Alone kind={Views::of(&props.driver).shown(&props.view)} panel={props.clone()} {class} />
+            <views::Alone kind={Views::of(&panel.driver).shown(&panel.view)} panel={panel.props()} {class} />
         }
     }
 }
@@ -75,13 +75,13 @@ fn Overlap(given: &[u8; 3], has_read: bool) -> Html {
     }
 }
 
-pub fn swap_button(open: &LessonProgress, props: &PanelProps) -> Html {
+pub fn swap_button(open: &LessonProgress, panel: &PanelContext) -> Html {
     let (label, icon) = match open.pictures().is_view_first {
-        true if props.view.scene.is_stage => (text!("Show the nodes"), RING),
+        true if panel.view.scene.is_stage => (text!("Show the nodes"), RING),
         true => (text!("Show the ring"), RING),
         false => (open.view().unwrap_or(Kind::Request).invitation(), VIEW),
     };
-    let onclick = on(&props.driver, |it| it.change_open(&|open, _| open.swap_pictures()));
+    let onclick = on(&panel.driver, |it| it.change_open(&|open, _| open.swap_pictures()));
     html! {
         if has_views() {
             <button type="button" class="ghost" id="swap-pictures" {onclick}>
@@ -96,18 +96,18 @@ pub fn node_menu(
     lessons: &LessonsState,
     open: &LessonProgress,
     room: NodeRef,
-    props: &PanelProps,
+    panel: &PanelContext,
 ) -> Html {
-    let Some(node) = lessons.clicked.filter(|node| props.view.scene.is_selected(*node)) else {
+    let Some(node) = lessons.clicked.filter(|node| panel.view.scene.is_selected(*node)) else {
         return Html::default();
     };
-    let moves = open.moves_of(node, Lessons::of(&props.driver).driver.session().world());
-    let is_other = moves.is_empty() && props.view.scene.offers(Tool::Node);
-    if moves.is_empty() && !is_other && platform::is_root_marked("data-projector") {
+    let moves = panel.driver.ask(|session: &PageSession| open.moves_of(node, session.world()));
+    let is_other = moves.is_empty() && panel.view.scene.offers(Tool::Node);
+    if moves.is_empty() && !is_other && PresentMode::is_on(&panel.driver) {
         return Html::default();
     }
     let buttons = moves.into_iter().map(|(label, line)| {
-        let onclick = props.driver.on_click(move |driver| {
+        let onclick = panel.driver.on_click(move |driver| {
             close(driver);
             // The goal says so if the command was not enough.
             let _ = driver.run(&line);
@@ -115,12 +115,12 @@ pub fn node_menu(
         html! { <button type="button" class="primary" {onclick}>{ label }</button> }
     });
     html! {
-        <NodeMenu key={node.0} {node} {room} {is_other} panel={props.clone()}>{ buttons.collect::<Html>() }</NodeMenu>
+        <NodeMenu key={node.0} {node} {room} {is_other} panel={panel.props()}>{ buttons.collect::<Html>() }</NodeMenu>
     }
 }
 
 fn close(driver: &Handle) {
-    Lessons::of(driver).state.borrow_mut().clicked = None;
+    Lessons::of(driver).change(|lessons| lessons.clicked = None);
     driver.perform(Action::Select(None));
 }
 
@@ -135,6 +135,7 @@ fn NodeMenu(
     panel: &PanelProps,
     children: &Html,
 ) -> Html {
+    let panel = &use_panel(panel);
     let (size, scene, driver) = (use_size(room), &panel.view.scene, &panel.driver);
     use_effect_with((*node, driver.clone()), |(node, driver)| {
         platform::focus_in_place("node-menu");

@@ -12,9 +12,9 @@ use gloo::events::EventListener;
 
 use super::FRAME;
 use super::identity::id_of;
-use super::state::{Lessons, Opened};
+use super::state::{LessonsState, Lessons, Opened};
 use crate::base::Error;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::{platform, share};
 use ringscope_course::lessons::{LessonProgress, Origin, SavedPlace};
 use ringscope_page::address::{Destination, opened_name};
@@ -26,6 +26,13 @@ use ringscope_page::text;
 /// The prefix of the storage keys, before the page's path and the lesson's name.
 /// `www/entrance/entrance.js` looks for it too.
 const KEY_PREFIX: &str = "ringscope/place";
+
+/// A lesson that was closed.
+#[derive(Clone)]
+pub(super) struct Left {
+    pub progress: LessonProgress,
+    text: Rc<str>,
+}
 
 /// Returns the name of the lesson that the current entry of the browser's history shows.
 pub(super) fn lesson_of_entry() -> Option<String> {
@@ -70,8 +77,7 @@ impl Lessons {
     /// Saves the place once the reader has moved on and nothing runs, because a phone can close a tab
     /// without any event.
     pub(super) fn follow_place(&self) {
-        let lessons = self.state.borrow();
-        let session = self.driver.session();
+        let (lessons, session) = (self.driver.get::<LessonsState>(), self.driver.session());
         let Some(open) = lessons.open.as_ref().filter(|it| !it.is_busy() && session.is_line_over())
         else {
             return;
@@ -92,28 +98,26 @@ impl Lessons {
 
     /// Saves the place in the open lesson.
     pub(super) fn save_place(&self) {
-        let mut lessons = self.state.borrow_mut();
-        let text = lessons.open_text.clone();
-        // An assignment keeps the work on its tasks itself.
-        let Some(open) = lessons.open.as_mut().filter(|open| !open.origin.is_task()) else {
-            return;
-        };
-        // This code is not a part of its own, because a page that closes cannot wait for one.
-        let record = |session: &PageSession| record_exactly(session)?.to_text();
-        let mut place = open.save(&mut self.driver.session_mut(), &record);
-        if let Origin::File(_) = open.origin {
-            place.file = text.as_deref().map(str::to_owned);
-        }
-        let stored = match open.origin.is_kept() {
-            true => place.write(&mut **self.storage.borrow_mut(), id_of(open).name()),
-            false => Ok(()),
-        };
-        store(open.origin.name(), place);
-        self.keep(&lessons, None);
-        lessons.is_storage_full.update(|is_full| is_full || stored.is_err());
-        lessons.revision += 1;
-        // The browser may show this page again without loading it.
-        self.driver.redraw_soon();
+        self.follow(|lessons| {
+            // An assignment keeps the work on its tasks itself.
+            let Some(open) = lessons.open.as_mut().filter(|open| !open.origin.is_task()) else {
+                return false;
+            };
+            // This code is not a part of its own, because a page that closes cannot wait for one.
+            let record = |session: &PageSession| record_exactly(session)?.to_text();
+            let mut place = open.save(&mut self.driver.session_mut(), &record);
+            if let Origin::File(_) = open.origin {
+                place.file = lessons.open_text.as_deref().map(str::to_owned);
+            }
+            let stored = match open.origin.is_kept() {
+                true => place.write(&mut *platform::text_storage(), id_of(open).name()),
+                false => Ok(()),
+            };
+            store(open.origin.name(), place);
+            lessons.keep(None);
+            lessons.is_storage_full |= stored.is_err();
+            true
+        });
     }
 
     /// Closes the open lesson, so that Back or Forward can continue it.
@@ -121,17 +125,16 @@ impl Lessons {
         self.save_place();
         if self.state(|lessons| lessons.task.is_some()) {
             // Commands that are still being played may reach a goal.
-            if let Some(open) = &mut self.state.borrow_mut().open {
-                open.finish_all(&mut self.driver.session_mut());
-            }
+            self.change_open(&LessonProgress::finish_all);
             self.update_goals();
         }
-        let mut lessons = self.state.borrow_mut();
-        lessons.news = None;
-        if let (Some(open), Some(text)) = (lessons.open.take(), lessons.open_text.take()) {
-            lessons.left.retain(|(left, _)| left.origin.name() != open.origin.name());
-            lessons.left.push((open, text));
-        }
+        self.change(|lessons| {
+            lessons.news = None;
+            if let (Some(open), Some(text)) = (lessons.open.take(), lessons.open_text.take()) {
+                lessons.left.retain(|left| left.progress.origin.name() != open.origin.name());
+                lessons.left.push(Rc::new(Left { progress: open, text }));
+            }
+        });
     }
 
     /// Adds an entry to the browser's history for a lesson, or for the course, unless the current entry is
@@ -145,7 +148,7 @@ impl Lessons {
             };
             FRAME.add_entry(in_address, file);
         }
-        self.state.borrow_mut().entry = lesson_of_entry();
+        self.change(|lessons| lessons.entry = lesson_of_entry());
     }
 
     /// Shows what the entry of the browser's history showed, after Back or Forward.
@@ -170,11 +173,10 @@ impl Lessons {
     /// Continues a lesson that was left since the page has loaded. Returns false if there is none, or if
     /// its branch was deleted.
     fn continue_left(self: &Rc<Self>, name: &str) -> bool {
-        let mut lessons = self.state.borrow_mut();
-        let at = lessons.left.iter().position(|(left, _)| left.origin.name() == name);
-        let left = at.map(|at| lessons.left.remove(at));
-        drop(lessons);
-        let Some((open, text)) = left else { return false };
+        let left = self.change(|lessons| {
+            lessons.left.extract_if(.., |left| left.progress.origin.name() == name).next()
+        });
+        let Some(Left { progress: open, text }) = left.map(Rc::unwrap_or_clone) else { return false };
         self.leave_own_cluster();
         let is_found = self.driver.session_mut().change_over_to(open.branch);
         if is_found {
@@ -208,7 +210,8 @@ impl Lessons {
     pub(super) fn leave_own_cluster(&self) {
         let cluster = self.driver.session().cluster();
         if self.state(|lessons| !lessons.clusters.contains(&cluster)) {
-            self.state.borrow_mut().own = Some(share::LeftCluster::leave(&self.driver));
+            let own = share::LeftCluster::leave(&self.driver);
+            self.change(|lessons| lessons.own = Some(own));
         }
         share::reset_speed(&mut self.driver.session_mut());
     }
@@ -219,7 +222,6 @@ impl Lessons {
         let own = self.state(|lessons| lessons.own.filter(|_| lessons.clusters.contains(&here)));
         if let Some(own) = own {
             own.show(&mut self.driver.session_mut());
-            self.driver.redraw();
         }
     }
 }

@@ -5,12 +5,11 @@ use yew::prelude::*;
 
 use super::prose::{passages, with_events, words};
 use crate::lesson::{Button, Expected, Lesson};
-use crate::ui::driver::Handle;
 use crate::ui::practice;
 use ringscope_course::lessons::{Check, LessonView, Part};
 use ringscope_page::text;
 
-pub fn preview(lesson: &Lesson, check: Option<&Check>, driver: &Handle) -> Html {
+pub fn preview(lesson: &Lesson, check: Option<&Check>) -> Html {
     let sheet = LessonView::of(lesson);
     let tries: Vec<_> = lesson.tries().collect();
     let part = |at: usize| match &sheet.parts[at] {
@@ -19,7 +18,7 @@ pub fn preview(lesson: &Lesson, check: Option<&Check>, driver: &Handle) -> Html 
         Part::Question(number) => question(&sheet, *number),
         Part::Lines(group) => commands(tries[*group], &lesson.buttons[*group]),
         Part::Goal(number) => goal(&sheet, *number, check),
-        Part::Exercise(line) => practice::block(line, driver),
+        Part::Exercise(line) => practice::block(line),
     };
     let step = |(number, parts): (usize, &std::ops::Range<usize>)| {
         html! {

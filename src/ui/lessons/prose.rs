@@ -135,7 +135,7 @@ pub fn live_passages(
         let onclick = on(driver, move |it| it.search_own_cluster(anomaly));
         html! { <button type="button" class="link" {onclick}>{ words }</button> }
     };
-    let protocols = |words: Html| html! { <side_by_side::Link {words} driver={driver.clone()} /> };
+    let protocols = |words: Html| html! { <side_by_side::Link {words} /> };
     marked_passages(
         passages,
         &Marks {

@@ -1,16 +1,17 @@
 //! Lessons: opens them, runs their commands one by one, and checks their goals.
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell};
 use std::rc::Rc;
 
 use gloo::events::EventListener;
+use yewdux::{Dispatch, Store};
 
 use super::identity::{id_of, open_task_id, task_id};
 use super::{OpenTask, focus, place};
 use crate::base::{Error, NodeId, Result};
 use crate::lab::Anomaly;
 use crate::lesson::Lesson;
-use crate::ui::driver::{Access, Driver, Feature};
+use crate::ui::driver::{OpenActivity, Routine, Access, Driver, Service};
 use crate::ui::views::Views;
 use crate::ui::{host, platform, share};
 use ringscope_course::lessons::progress::{Point, needs_playground};
@@ -21,15 +22,13 @@ use ringscope_page::address::{Destination, Tab, asks_for_tools};
 use ringscope_page::learn::{COURSE, LESSONS};
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::{Cue, PageSession};
-use ringscope_page::storage::TextStorage;
 use ringscope_page::text;
 use ringscope_page::views::Kind;
 
 /// The open lesson.
 pub struct Lessons {
     pub(super) driver: Access,
-    pub(super) state: RefCell<LessonsState>,
-    pub(super) storage: RefCell<Box<dyn TextStorage>>,
+    store: Dispatch<LessonsState>,
     /// The language in which the lesson of the address was opened.
     pub(super) opened_in: Cell<Option<&'static str>>,
     /// What the open lesson has asked the page to show.
@@ -39,13 +38,12 @@ pub struct Lessons {
     _listeners: [EventListener; 2],
 }
 
-impl Feature for Lessons {
+impl Service for Lessons {
     fn new(driver: Access) -> Self {
         let listeners = place::listen(&driver);
         Self {
+            store: driver.store(),
             driver,
-            state: RefCell::default(),
-            storage: RefCell::new(platform::text_storage()),
             opened_in: Cell::new(None),
             wanted: Cell::new(None),
             followed: Cell::default(),
@@ -53,6 +51,16 @@ impl Feature for Lessons {
         }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+
+    fn as_activity(self: Rc<Self>) -> Option<Rc<dyn OpenActivity>> {
+        Some(self)
+    }
+}
+
+impl Routine for Lessons {
     fn proceed(self: Rc<Self>) {
         self.notice_turn();
         self.run_next_commands();
@@ -66,7 +74,9 @@ impl Feature for Lessons {
         (session.guide, session.client_names) = Default::default();
         self.state(|it| it.open.iter().for_each(|open| open.direct(&mut session)));
     }
+}
 
+impl OpenActivity for Lessons {
     fn is_open_in(&self, tab: Tab) -> bool {
         tab == LESSONS && self.state(|it| it.open.is_some() || it.trouble.is_some())
     }
@@ -89,7 +99,7 @@ impl Feature for Lessons {
 
     fn switch_screen(self: Rc<Self>) {
         self.driver.select(None);
-        self.state.borrow_mut().focus = Some("lesson-title".to_owned());
+        self.focus_next("lesson-title");
         self.change_open(&|open, session| {
             open.is_in_playground = !open.is_in_playground || needs_playground(&open.lesson);
             session.change_over_to(open.branch);
@@ -104,7 +114,7 @@ impl Feature for Lessons {
         if !self.pick_node(node) {
             // On its own screen, a node has a menu in place of the inspector.
             let clicked = self.has_own_screen().then_some(node);
-            self.state.borrow_mut().clicked = clicked;
+            self.change(|lessons| lessons.clicked = clicked);
             return false;
         }
         true
@@ -123,7 +133,7 @@ struct Wanted {
 /// A lesson with its source and its text.
 pub(super) type Opened = (Origin, Rc<Lesson>, Rc<str>);
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct LessonsState {
     pub open: Option<LessonProgress>,
     /// Its connection with an assignment.
@@ -145,23 +155,46 @@ pub struct LessonsState {
     /// Whether the open lesson starts again, because the saved place is in an earlier revision.
     pub(super) was_rewritten: bool,
     /// Whether the storage has refused the progress.
-    pub(super) is_storage_full: Cell<bool>,
+    pub(super) is_storage_full: bool,
     /// The reader's own cluster, which lessons have replaced: its branch.
     pub(super) own: Option<share::LeftCluster>,
     /// The numbers of the clusters of lessons.
     pub(super) clusters: Vec<u64>,
     /// The text of the open lesson.
     pub(super) open_text: Option<Rc<str>>,
-    /// The lessons that were closed, each with its text.
-    pub(super) left: Vec<(LessonProgress, Rc<str>)>,
+    pub(super) left: Vec<Rc<place::Left>>,
     /// The lesson in the entry of the browser's history that the page shows.
     pub(super) entry: Option<String>,
     /// Why the run of the open lesson could not be restored.
     pub lost: Option<String>,
-    /// Incremented with every visible change.
-    pub revision: u32,
+    /// The number of changes that the reader can see.
+    revision: u32,
     /// The element that should receive the focus, because the focused one is no longer there.
     pub(super) focus: Option<String>,
+}
+
+impl Store for LessonsState {
+    fn new(_: &yewdux::Context) -> Self {
+        Self::default()
+    }
+
+    fn should_notify(&self, old: &Self) -> bool {
+        self.revision != old.revision
+    }
+}
+
+impl LessonsState {
+    pub fn revision(&self) -> u32 {
+        self.revision
+    }
+
+    /// Stores the goals and answers of the open lesson. `answered`: the question that has a new answer.
+    pub(super) fn keep(&mut self, answered: Option<usize>) {
+        if let Some(open) = self.open.as_ref().filter(|open| open.origin.is_kept()) {
+            let stored = open.keep(&mut *platform::text_storage(), &id_of(open), answered);
+            self.is_storage_full = stored.is_err();
+        }
+    }
 }
 
 impl Lessons {
@@ -169,12 +202,12 @@ impl Lessons {
     pub(super) fn kept(&self, origin: &Origin, lesson: &Lesson) -> StoredProgress {
         if origin.is_kept() {
             let task = task_id(origin, &lesson.title);
-            return StoredProgress::of(&**self.storage.borrow(), task.name(), lesson);
+            return StoredProgress::of(&*platform::text_storage(), task.name(), lesson);
         }
         // A draft keeps its answers only while it is restarted.
         self.state(|lessons| {
-            let same = lessons.left.iter().find(|it| std::ptr::eq(&*it.0.lesson, lesson));
-            same.map(|it| it.0.kept.clone()).unwrap_or_default()
+            let same = lessons.left.iter().find(|it| std::ptr::eq(&*it.progress.lesson, lesson));
+            same.map(|it| it.progress.kept.clone()).unwrap_or_default()
         })
     }
 
@@ -183,29 +216,36 @@ impl Lessons {
         self.state(|lessons| lessons.fetching.is_some())
     }
 
-    /// Stores the goals and answers of the open lesson. `answered`: the question that has a new answer.
-    pub(super) fn keep(&self, lessons: &LessonsState, answered: Option<usize>) {
-        if let Some(open) = lessons.open.as_ref().filter(|open| open.origin.is_kept()) {
-            let stored = open.keep(&mut **self.storage.borrow_mut(), &id_of(open), answered);
-            lessons.is_storage_full.set(stored.is_err());
-        }
-    }
-
     /// Reads the state of the lessons.
     pub fn state<T>(&self, look: impl FnOnce(&LessonsState) -> T) -> T {
-        look(&self.state.borrow())
+        look(&self.store.get())
     }
 
-    pub(super) fn change(self: &Rc<Self>, change: impl FnOnce(&mut LessonsState)) {
-        let mut lessons = self.state.borrow_mut();
-        change(&mut lessons);
-        lessons.revision += 1;
-        drop(lessons);
-        self.driver.redraw();
+    pub(super) fn change<T>(&self, change: impl FnOnce(&mut LessonsState) -> T) -> T {
+        self.store.reduce_mut(|lessons| {
+            lessons.revision += 1;
+            change(lessons)
+        })
+    }
+
+    /// Lets the open lesson follow the session, which it does in each frame. `follow` returns whether the
+    /// reader can see a change.
+    pub(super) fn follow(&self, follow: impl FnOnce(&mut LessonsState) -> bool) -> bool {
+        self.store.get().open.is_some()
+            && self.store.reduce_mut(|lessons| {
+                let is_visible = follow(lessons);
+                lessons.revision += u32::from(is_visible);
+                is_visible
+            })
+    }
+
+    /// Names the element that gets the focus with the next change.
+    pub(super) fn focus_next(&self, id: &str) {
+        self.store.reduce_mut(|lessons| lessons.focus = Some(id.to_owned()));
     }
 
     pub(super) fn change_open(
-        self: &Rc<Self>,
+        &self,
         change: &dyn Fn(&mut LessonProgress, &mut PageSession),
     ) {
         self.change(|lessons| {
@@ -215,8 +255,8 @@ impl Lessons {
 
     /// Returns the element that should receive the focus, once, after the lesson was fetched.
     pub fn lesson_focus(&self) -> Option<String> {
-        let mut lessons = self.state.borrow_mut();
-        if lessons.fetching.is_none() { lessons.focus.take() } else { None }
+        let is_due = self.state(|it| it.fetching.is_none() && it.focus.is_some());
+        is_due.then(|| self.store.reduce_mut(|lessons| lessons.focus.take())).flatten()
     }
 
     /// Whether the page shows the cluster of the open lesson, or no lesson is open.
@@ -250,8 +290,10 @@ impl Lessons {
         place: Option<SavedPlace>,
     ) {
         let (text, name) = (Rc::<str>::from(text), origin.name().to_owned());
-        self.state.borrow_mut().task.take_if(|_| !origin.is_task());
-        self.state.borrow_mut().text = Some(Rc::clone(&text));
+        self.store.reduce_mut(|lessons| {
+            lessons.task.take_if(|_| !origin.is_task());
+            lessons.text = Some(Rc::clone(&text));
+        });
         let lesson = match Lesson::parse(&text) {
             Ok(lesson) => Rc::new(lesson),
             Err(mistakes) => return self.show_error(LessonError::mistakes(&name, &text, mistakes)),
@@ -262,7 +304,7 @@ impl Lessons {
         let _ = super::SLOTS.load().await;
         let is_from_visit = place.is_none();
         let task = origin.is_kept().then(|| open_task_id(&origin, &lesson.title));
-        let place = place.or_else(|| SavedPlace::read(&**self.storage.borrow(), task?.name()));
+        let place = place.or_else(|| SavedPlace::read(&*platform::text_storage(), task?.name()));
         let was_rewritten = place.as_ref().is_some_and(|place| !place.is_in(&lesson));
         let place = place.filter(|_| !was_rewritten);
         // Tests check the solutions of the page's own lessons. A task was checked by the version that assigned it.
@@ -325,7 +367,7 @@ impl Lessons {
         });
         let Some((opened, is_in_playground)) = opened else { return };
         let name = opened.0.name().to_owned();
-        self.state.borrow_mut().focus = Some("lesson-title".to_owned());
+        self.focus_next("lesson-title");
         match self.attend(opened, is_solution) {
             Ok(()) => self.change_open(&|open, _| open.is_in_playground = is_in_playground),
             Err(error) => self.show_error(LessonError::new(&name, error.message)),
@@ -337,7 +379,7 @@ impl Lessons {
         self.begin_again(false);
         self.change_open(&|open, _| {
             open.ask_again();
-            SavedPlace::forget(&mut **self.storage.borrow_mut(), id_of(open).name());
+            SavedPlace::forget(&mut *platform::text_storage(), id_of(open).name());
         });
     }
 
@@ -345,7 +387,7 @@ impl Lessons {
     pub fn restart_step(self: &Rc<Self>) {
         let step = self.state(|lessons| lessons.open.as_ref().map_or(0, |open| open.step));
         self.begin_again(false);
-        self.state.borrow_mut().focus = Some("lesson-step".to_owned());
+        self.focus_next("lesson-step");
         self.change_open(&|open, session| open.skip_to(step, session));
     }
 
@@ -369,7 +411,7 @@ impl Lessons {
         let had_own_screen = self.has_own_screen();
         self.put_aside();
         self.add_entry(None);
-        let task = self.state.borrow_mut().task.take();
+        let task = self.change(|lessons| lessons.task.take());
         match task {
             Some(task) => self.driver.open(Destination::Tab(task.home)),
             None if had_own_screen => {
@@ -386,11 +428,7 @@ impl Lessons {
 
     /// Runs commands of the open lesson, one after the other.
     pub fn carry_out(self: &Rc<Self>, group: usize, lines: std::ops::Range<usize>) {
-        let mut lessons = self.state.borrow_mut();
-        if let Some(open) = &mut lessons.open {
-            open.queue(group, lines, &mut self.driver.session_mut());
-        }
-        drop(lessons);
+        self.change_open(&|open, session| open.queue(group, lines.clone(), session));
         self.show_commands();
     }
 
@@ -400,7 +438,6 @@ impl Lessons {
             focus::reveal_picture();
         }
         self.run_next_commands();
-        self.change(|_| {});
     }
 
     /// Finishes all running and waiting commands of the lesson at once.
@@ -410,10 +447,8 @@ impl Lessons {
 
     /// Checks whether the reader has taken a turn. If so, closes the inspector or the menu of a node.
     fn notice_turn(self: &Rc<Self>) {
-        let mut lessons = self.state.borrow_mut();
-        let Some(open) = &mut lessons.open else { return };
-        if open.notice_turn(&mut self.driver.session_mut()) {
-            lessons.revision += 1;
+        let notice = |open: &mut LessonProgress| open.notice_turn(&mut self.driver.session_mut());
+        if self.follow(|lessons| lessons.open.as_mut().is_some_and(notice)) {
             let this = Rc::clone(self);
             // The click that gave the command may give more.
             platform::after(0, move || {
@@ -425,41 +460,36 @@ impl Lessons {
 
     /// Runs the next commands of the lesson that are due.
     pub(super) fn run_next_commands(self: &Rc<Self>) {
-        let mut lessons = self.state.borrow_mut();
-        let lessons = &mut *lessons;
-        let Some(open) = &mut lessons.open else { return };
-        while open.start_next(&mut self.driver.session_mut()) {
-            lessons.revision += 1;
-            self.driver.redraw_soon();
-        }
+        let start = |open: &mut LessonProgress| open.start_next(&mut self.driver.session_mut());
+        while self.follow(|lessons| lessons.open.as_mut().is_some_and(start)) {}
     }
 
     /// Checks which goals were reached or spoiled, and reports them. Solutions that the page runs do
     /// not count.
     pub(super) fn update_goals(&self) {
-        let mut lessons = self.state.borrow_mut();
-        let Some(open) = &mut lessons.open else { return };
-        let spoiled = open.spoiled();
-        let reports = open.judge_goals(&self.driver.session());
-        let is_counted = !open.is_solution;
-        if reports.is_empty() && open.spoiled() == spoiled {
-            return;
-        }
-        for proof in std::mem::take(&mut open.proofs) {
-            lessons.task.iter().for_each(|task| task.on_proof.emit(proof.clone()));
-        }
-        lessons.revision += 1;
-        self.keep(&lessons, None);
-        for report in reports.into_iter().filter(|_| is_counted) {
-            host::report_goal(&report);
-            lessons.news = Some(report);
-        }
-        self.driver.redraw_soon();
+        self.follow(|lessons| {
+            let Some(open) = &mut lessons.open else { return false };
+            let spoiled = open.spoiled();
+            let reports = open.judge_goals(&self.driver.session());
+            let is_counted = !open.is_solution;
+            if reports.is_empty() && open.spoiled() == spoiled {
+                return false;
+            }
+            for proof in std::mem::take(&mut open.proofs) {
+                lessons.task.iter().for_each(|task| task.on_proof.emit(proof.clone()));
+            }
+            lessons.keep(None);
+            for report in reports.into_iter().filter(|_| is_counted) {
+                host::report_goal(&report);
+                lessons.news = Some(report);
+            }
+            true
+        });
     }
 
     /// Goes to another step of the open lesson.
     pub fn go_to_step(self: &Rc<Self>, step: usize) {
-        self.state.borrow_mut().focus = Some("lesson-step".to_owned());
+        self.focus_next("lesson-step");
         self.change_open(&|open, session| open.go_to_step(step, session));
     }
 

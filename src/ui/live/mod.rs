@@ -12,12 +12,13 @@ mod connection;
 
 pub use connection::{request, send};
 
+use crate::ui::driver::Routine;
 use std::cell::RefCell;
 use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
 
-use super::driver::{Access, Feature, Handle};
+use super::driver::{Access, Service, Handle};
 use super::platform;
 use crate::base::Result;
 use crate::travel::feed::{Entry, Message};
@@ -56,11 +57,17 @@ struct Follower {
     driver: Access,
 }
 
-impl Feature for Follower {
+impl Service for Follower {
     fn new(driver: Access) -> Self {
         Self { driver }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+}
+
+impl Routine for Follower {
     /// Sends a command to the cluster. A refusal is added to the command history.
     fn follow_up(self: Rc<Self>, work: &FollowUp) -> Option<Result<()>> {
         let FollowUp::Send(line) = work.clone() else { return None };
@@ -70,7 +77,6 @@ impl Feature for Follower {
                 Err(error) => self.driver.session_mut().transcript.refuse(&line, &error),
             }
             self.driver.session_mut().forget_sent(&line);
-            self.driver.redraw();
         });
         Some(Ok(()))
     }
@@ -87,7 +93,6 @@ impl Follower {
             }
             if let Ok((present, connection)) = Connection::open(&address).await {
                 self.driver.session_mut().follow(present.world, present.steps_before);
-                self.driver.redraw();
                 self.pass_on(connection).await;
             }
         }
@@ -108,11 +113,9 @@ impl Follower {
             }
         }
         self.driver.session_mut().lose_cluster();
-        self.driver.redraw();
     }
 
     fn feed(&self, entries: Vec<Entry>) {
-        self.driver.session_mut().feed(entries);
-        self.driver.wake();
+        self.driver.backstage(|session| session.feed(entries));
     }
 }

@@ -6,7 +6,7 @@ use crate::scenario::parse;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::views::picture::take_offer;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::rate_slider::rate_slider;
 use ringscope_page::address::Destination;
 use ringscope_page::data::lag::skip_backfill;
@@ -60,8 +60,8 @@ pub(super) fn overload(driver: &Handle) {
     });
 }
 
-pub(super) fn bar(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, .. } = props;
+pub(super) fn bar(panel: &PanelContext) -> Html {
+    let PanelContext { view, driver, .. } = panel;
     let (slider, offers, slowed_to) = driver.ask(|session: &PageSession| {
         let world = session.world();
         let others =

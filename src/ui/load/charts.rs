@@ -11,7 +11,7 @@ use crate::protocol::MessageKind;
 use crate::sim::Count;
 use crate::travel::{Metrics, NodeWork, Outcomes};
 use crate::ui::driver::Handle;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::drawing::Chart;
 use crate::ui::widgets::fields::edit;
 use crate::ui::widgets::links::node_link;
@@ -29,12 +29,13 @@ const MAX_NODES: usize = 40;
 
 #[component]
 pub fn ChartsPanel(props: &PanelProps) -> Html {
+    let panel = &use_panel(props);
     let base = use_state(|| None::<Arc<Metrics>>);
-    if props.is_hidden {
+    if panel.is_hidden {
         return Html::default();
     }
-    let total = &props.view.metrics;
-    let _names = props.view.scene.names.apply();
+    let total = &panel.view.metrics;
+    let _names = panel.view.scene.names.apply();
     let (earlier, since) = match (base.as_deref(), total.before_traffic()) {
         (Some(reset), _) => (Some(reset), text!("From the last reset to the current time.")),
         (None, None) => (None, text!("From the start to the current time.")),
@@ -52,11 +53,11 @@ pub fn ChartsPanel(props: &PanelProps) -> Html {
                     { if base.is_some() { text!("Undo reset") } else { text!("Reset charts") } }
                 </button>
             </div>
-            { latencies(&metrics, &props.driver) }
+            { latencies(&metrics, &panel.driver) }
             { staleness(&metrics) }
             { lost_writes(&metrics) }
-            { work(&metrics, &props.driver) }
-            { traffic(&props.view) }
+            { work(&metrics, &panel.driver) }
+            { traffic(&panel.view) }
         </>
     }
 }
@@ -105,7 +106,7 @@ fn latencies(metrics: &Arc<Metrics>, driver: &Handle) -> Html {
                     { figure(text!("max"), &|it| latency((it.latency.total() > 0).then(|| it.latency.max()))) }
                 </tbody>
             </table>
-            <Chart name="distribution" {draw} driver={driver.clone()} />
+            <Chart name="distribution" {draw} />
         </section>
     }
 }

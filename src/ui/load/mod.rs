@@ -6,17 +6,17 @@ mod compare;
 mod find;
 mod workload;
 
-use std::cell::Cell;
 
 use yew::prelude::*;
+use yewdux::Store;
 
 use super::platform::parts::part;
 use super::widgets::{Draw, PlacePanels, TabPanel};
 use crate::lab::Anomaly;
 use crate::protocol::Capability;
 use crate::scenario::Term;
-use crate::ui::driver::{Access, Feature, Handle};
-use crate::ui::widgets::PanelProps;
+use crate::ui::driver::{Handle};
+use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::result_strip::strip;
 use ringscope_page::load::activity;
 use ringscope_page::session::lines;
@@ -34,26 +34,25 @@ pub static PANELS: PlacePanels = PlacePanels {
     result,
 };
 
-part!(WORKLOAD: Draw = |props| html! { <workload::WorkloadPanel ..props.clone() /> }, in load);
+part!(WORKLOAD: Draw = |panel| html! { <workload::WorkloadPanel ..panel.props() /> }, in load);
 part!(pub BAR: Draw = bar::bar, in load);
 part!(pub SEND: fn(&Handle) = bar::send, in load);
 part!(pub OVERLOAD: fn(&Handle) = bar::overload, in load);
-part!(RESULTS: Draw = |props| html! { <charts::ChartsPanel ..props.clone() /> }, in load);
-part!(COMPARE: Draw = |props| html! { <compare::ComparePanel ..props.clone() /> }, in compare);
+part!(RESULTS: Draw = |panel| html! { <charts::ChartsPanel ..panel.props() /> }, in load);
+part!(COMPARE: Draw = |panel| html! { <compare::ComparePanel ..panel.props() /> }, in compare);
 part!(
-    FIND: Draw = |props| match props.view.config.modes.has(Capability::Quorums) {
+    FIND: Draw = |panel| match panel.view.config.modes.has(Capability::Quorums) {
         false => html! { <p class="hint">{ text!("Find searches for the anomalies of quorums. Create a cluster without leaders to use it.") }</p> },
-        true => html! { <find::FindPanel ..props.clone() /> },
-    },
-    in compare
+        true => html! { <find::FindPanel ..panel.props() /> },
+    }, in compare
 );
 
-fn result(props: &PanelProps) -> Html {
+fn result(panel: &PanelContext) -> Html {
     // The status and the bar of the ring say the same.
-    if props.view.scene.queues.is_some() {
+    if panel.view.scene.queues.is_some() {
         return Html::default();
     }
-    strip(&load(&props.view), None, stop(props))
+    strip(&load(&panel.view), None, stop(panel))
 }
 
 fn load(view: &View) -> Status {
@@ -67,33 +66,15 @@ fn load(view: &View) -> Status {
     }
 }
 
-fn stop(props: &PanelProps) -> Html {
-    if props.view.workloads.is_empty() {
+fn stop(panel: &PanelContext) -> Html {
+    if panel.view.workloads.is_empty() {
         return Html::default();
     }
-    let onclick = props.driver.begins(lines::workload(Term::Stop, None));
-    let label = if props.view.workloads.len() > 1 { text!("Stop all") } else { text!("Stop") };
+    let onclick = panel.driver.begins(lines::workload(Term::Stop, None));
+    let label = if panel.view.workloads.len() > 1 { text!("Stop all") } else { text!("Stop") };
     html! { <button type="button" id="stop-load" {onclick}>{ label }</button> }
 }
 
-pub struct WantedAnomaly {
-    driver: Access,
-    anomaly: Cell<Option<Anomaly>>,
-}
-
-impl Feature for WantedAnomaly {
-    fn new(driver: Access) -> Self {
-        Self { driver, anomaly: Cell::new(None) }
-    }
-}
-
-impl WantedAnomaly {
-    pub fn set(&self, anomaly: Anomaly) {
-        self.anomaly.set(Some(anomaly));
-        self.driver.redraw();
-    }
-
-    pub fn take(&self) -> Option<Anomaly> {
-        self.anomaly.take()
-    }
-}
+/// The anomaly that a lesson or a link wants the tab Find to choose.
+#[derive(Default, PartialEq, Store)]
+pub struct WantedAnomaly(pub Option<Anomaly>);

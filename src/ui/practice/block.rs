@@ -1,5 +1,6 @@
 //! An exercise within a lesson.
 
+use crate::ui::widgets::fields::edit;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -11,25 +12,22 @@ use crate::ui::platform;
 use ringscope_course::practice::{Line, Round};
 use ringscope_page::text;
 
+/// Its key has to change with its line.
 #[autoprops]
 #[component]
 pub fn Block(line: &String) -> Html {
-    let redraw = use_force_update();
-    let opened = use_memo(line.clone(), |line| {
+    let opened = use_state(|| {
         // Mixed exercises need a screen of their own.
-        let round =
-            Line::parse(line).and_then(|_| Round::open(line, &*platform::text_storage(), seed()));
-        round.map(|it| std::cell::RefCell::new(Rc::new(it)))
+        Line::parse(line)?;
+        Round::open(line, &*platform::text_storage(), seed()).map(Rc::new)
     });
-    let posed: Rc<dyn Posed> = match &*opened {
-        Ok(round) => round.borrow().clone(),
+    let act = edit(&opened, |opened, act: Act| {
+        opened.iter_mut().for_each(|round| act.clone().apply(Rc::make_mut(round)));
+    });
+    match &*opened {
+        Ok(round) => html! { <Card posed={Rc::clone(round) as Rc<dyn Posed>} {act} is_alone=false /> },
         Err(error) => {
-            return html! { <p class="problem" role="alert">{ text!("Note for the author:") }{ " " }{ error.message.clone() }</p> };
+            html! { <p class="problem" role="alert">{ text!("Note for the author:") }{ " " }{ error.message.clone() }</p> }
         }
-    };
-    let act = Callback::from(move |act: Act| {
-        opened.iter().for_each(|round| act.clone().apply(Rc::make_mut(&mut round.borrow_mut())));
-        redraw.force_update();
-    });
-    html! { <Card {posed} {act} is_alone=false /> }
+    }
 }

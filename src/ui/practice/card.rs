@@ -1,5 +1,6 @@
 //! One exercise: its picture with the steps of the solution, and its question with the answer.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
@@ -275,7 +276,7 @@ fn use_playback(attempt: &Attempt, act: &Callback<Act>) {
 /// Brings into view what an action has led to: a new question, a part that lacks its answer, or the solution.
 #[hook]
 fn use_focus(attempt: &Attempt, form: &NodeRef) {
-    let (shown, form) = (use_mut_ref(|| None::<String>), form.clone());
+    let (shown, form) = (use_memo((), |()| Cell::new(None)), form.clone());
     let explained = attempt.step.map(|_| attempt.part);
     use_effect_with(
         (attempt.exercise.line.to_string(), attempt.notice.clone(), explained),

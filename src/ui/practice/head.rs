@@ -2,22 +2,21 @@
 
 use yew::prelude::*;
 
-use super::state::Practice;
+use super::state::{State, Practice};
 use super::{FRAME, on, seed};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{OpenActivity, Service, Handle};
 use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::fields::{chosen_value, options};
 use crate::ui::widgets::frame::{Back, Header};
-use crate::ui::widgets::{PanelProps, Slot, popovers};
+use crate::ui::widgets::{PanelContext, Slot, popovers};
 use ringscope_course::practice::skill::IN_A_ROW;
 use ringscope_course::practice::{LEVELS, Round};
 use ringscope_page::learn::{COURSE, PRACTICE};
 use ringscope_page::text;
 
-pub fn fill(slot: Slot, PanelProps { driver, .. }: &PanelProps) -> Html {
-    let practice = Practice::of(driver);
-    let state = practice.state.borrow();
+pub fn fill(slot: Slot, PanelContext { driver, .. }: &PanelContext) -> Html {
+    let state = driver.get::<State>();
     match (slot, &state.round) {
         (Slot::Header, None) => {
             let back = Back {
@@ -42,7 +41,7 @@ pub fn fill(slot: Slot, PanelProps { driver, .. }: &PanelProps) -> Html {
             // A course page has chosen the exercise.
             let is_alone =
                 controls::is_embedded() && FRAME.named().is_some_and(|it| !it.is_empty());
-            let (title, tools) = (practice.title().unwrap_or_default(), tools(round, driver));
+            let (title, tools) = (Practice::of(driver).title().unwrap_or_default(), tools(round, driver));
             Header {
                 back: (!is_alone).then_some(back),
                 id: "practice-title",

@@ -16,18 +16,19 @@ mod parts;
 mod state;
 mod summary;
 
+use super::widgets::hooks::use_part;
 use std::rc::Rc;
 
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use super::driver::{Feature, Handle};
+use super::driver::{use_driver, Service, Handle};
 use super::platform::parts::part;
 use super::widgets::frame::{Enter, Frame};
-use super::widgets::{self, Draw, Fill, PanelProps};
+use super::widgets::{use_panel, self, Draw, Fill, PanelProps};
 use ringscope_page::address::{Activity, Destination};
 use ringscope_page::learn::PRACTICE;
-use state::Practice;
+use state::{Practice, State};
 
 pub use card::{Act, Card, Posed};
 
@@ -39,11 +40,11 @@ pub static FRAME: Frame = Frame {
     opening: &ENTER,
 };
 
-part!(pub PANEL: Draw = |props| html! { <Panel ..props.clone() /> }, in practice);
+part!(pub PANEL: Draw = |panel| html! { <Panel ..panel.props() /> }, in practice);
 part!(SLOTS: Fill = head::fill, in practice);
 part!(ENTER: Enter = |driver| Box::pin(Practice::of(driver).enter()), in practice);
 part!(CHOOSE: fn(&Handle, &str) = |driver, line| Practice::of(driver).choose(Some(line)), in practice);
-part!(BLOCK: fn(&str) -> Html = |line| html! { <block::Block line={line.to_owned()} /> }, in practice);
+part!(BLOCK: fn(&str) -> Html = |line| html! { <block::Block key={line} line={line.to_owned()} /> }, in practice);
 
 /// Opens the exercises of a line. If their code cannot be fetched, the tab says so.
 pub fn open(line: &'static str, driver: &Handle) {
@@ -57,56 +58,39 @@ pub fn open(line: &'static str, driver: &Handle) {
     });
 }
 
-/// Returns the line with which the reader has clicked Make a sheet, once.
-pub fn take_line_for_sheet(driver: &Handle) -> Option<String> {
-    Practice::of(driver).state.borrow_mut().for_sheet.take()
-}
-
 /// Draws an exercise within a lesson, and first fetches its code.
-pub fn block(line: &str, driver: &Handle) -> Html {
-    html! { <Awaited line={line.to_owned()} driver={driver.clone()} /> }
+pub fn block(line: &str) -> Html {
+    html! { <Awaited line={line.to_owned()} /> }
 }
 
-/// It draws itself again when its code has arrived, since the lesson around it has not changed.
+/// It follows its code by itself, since the lesson around it does not change when that arrives.
 #[autoprops]
 #[component]
-fn Awaited(line: &String, driver: &Handle) -> Html {
-    let redraw = use_force_update();
-    let loaded = redraw.clone();
-    use_effect_with(BLOCK.get().is_none() && !BLOCK.has_failed(), move |is_awaited| {
-        if *is_awaited {
-            wasm_bindgen_futures::spawn_local(async move {
-                // The part keeps a failure, and `missing` shows it.
-                let _ = BLOCK.load().await;
-                loaded.force_update();
-            });
-        }
-    });
-    match BLOCK.get() {
+fn Awaited(line: &String) -> Html {
+    let driver = &use_driver();
+    match use_part(&BLOCK, !BLOCK.has_failed()) {
         Some(draw) => draw(line),
-        // The click is that on Try again.
-        None => {
-            html! { <div onclick={move |_| redraw.force_update()}>{ widgets::missing(&BLOCK, driver) }</div> }
-        }
+        None => html! { <div>{ widgets::missing(&BLOCK, driver) }</div> },
     }
 }
 
 #[component]
 fn Panel(props: &PanelProps) -> Html {
-    let (practice, driver) = (Practice::of(&props.driver), &props.driver);
+    let panel = &use_panel(props);
+    let (practice, driver) = (Practice::of(&panel.driver), &panel.driver);
     let shown = Rc::clone(&practice);
-    use_effect_with(props.is_hidden, move |is_hidden| {
+    use_effect_with(panel.is_hidden, move |is_hidden| {
         if !is_hidden {
             wasm_bindgen_futures::spawn_local(shown.enter());
         }
     });
-    let state = practice.state.borrow();
+    let state = driver.get::<State>();
     let act = driver.on(|driver, act| Practice::of(driver).act(act));
     match &state.round {
-        _ if props.is_hidden => Html::default(),
+        _ if panel.is_hidden => Html::default(),
         None => map::map(state.problem.as_ref(), driver),
         Some(_) if let Some(line) = &state.own => {
-            html! { <own::OwnNumbers line={line.clone()} driver={driver.clone()} /> }
+            html! { <own::OwnNumbers line={line.clone()} /> }
         }
         Some(round) if round.attempt().is_none() => summary::summary(round, driver),
         Some(round) => {

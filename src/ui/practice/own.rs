@@ -5,7 +5,7 @@ use yew_autoprops::autoprops;
 
 use super::state::Practice;
 use super::{on, seed};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service};
 use crate::ui::platform;
 use crate::ui::share::CopyBlock;
 use crate::ui::widgets::fields::{edit, problem, typed_value};
@@ -16,7 +16,8 @@ use ringscope_page::text;
 
 #[autoprops]
 #[component]
-pub fn OwnNumbers(line: &Line, driver: &Handle) -> Html {
+pub fn OwnNumbers(line: &Line) -> Html {
+    let driver = &use_driver();
     let (fields, mut own) = (line.kind.fields(), Line::new(line.kind));
     let typed = use_state(|| Vec::from_iter(fields.iter().map(|it| line.get(it.name).to_owned())));
     let (seed, was_sent) = (use_state(seed), use_flag(false));

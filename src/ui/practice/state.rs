@@ -1,14 +1,16 @@
 //! The open round of exercises. The address has its line, except in a frame, whose history belongs to its
 //! host. The storage of the tab has the reader's place in it, for Reload, Back and Forward.
 
-use std::cell::RefCell;
+use crate::ui::lessons::Handover;
+use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::events::EventListener;
+use yewdux::Dispatch;
 
 use super::card::Act;
 use super::{FRAME, seed};
-use crate::ui::driver::{Access, Feature};
+use crate::ui::driver::{large_store, OpenActivity, Access, Service};
 use crate::ui::views::picture::take_offer;
 use crate::ui::{platform, saving};
 use ringscope_course::practice::{Line, Move, Round};
@@ -22,11 +24,25 @@ const PLACE: &str = "ringscope/exercise";
 
 pub struct Practice {
     driver: Access,
-    pub state: RefCell<State>,
+    store: Dispatch<State>,
+    followed: Cell<Option<Followed>>,
     _listener: EventListener,
 }
 
-#[derive(Default)]
+/// The line of the address that was followed last, and the language of the round's texts.
+#[derive(Clone, PartialEq)]
+struct Followed {
+    line: Option<String>,
+    language: &'static str,
+}
+
+impl Followed {
+    fn now() -> Self {
+        Self { line: FRAME.named(), language: text::language() }
+    }
+}
+
+#[derive(Clone, Default)]
 pub struct State {
     pub round: Option<Rc<Round>>,
     /// The text that has opened it.
@@ -34,13 +50,11 @@ pub struct State {
     /// The values with which the form Own numbers opens, while it is shown.
     pub own: Option<Line>,
     pub problem: Option<String>,
-    /// The line that the form for an assignment is to add.
-    pub for_sheet: Option<String>,
-    /// The line of the address that was followed last, and the language of the round's texts.
-    followed: Option<(Option<String>, &'static str)>,
 }
 
-impl Feature for Practice {
+large_store!(State);
+
+impl Service for Practice {
     fn new(driver: Access) -> Self {
         let handle = driver.clone();
         let listener = EventListener::new(&platform::window(), "popstate", move |_| {
@@ -49,11 +63,17 @@ impl Feature for Practice {
                 platform::tell("hashchange");
             }
         });
-        Self { driver, state: RefCell::default(), _listener: listener }
+        Self { store: driver.store(), driver, followed: Cell::default(), _listener: listener }
     }
 
+    fn as_activity(self: Rc<Self>) -> Option<Rc<dyn OpenActivity>> {
+        Some(self)
+    }
+}
+
+impl OpenActivity for Practice {
     fn is_open_in(&self, tab: Tab) -> bool {
-        tab == PRACTICE && self.state.borrow().round.is_some()
+        tab == PRACTICE && self.store.get().round.is_some()
     }
 
     fn has_own_screen(&self) -> bool {
@@ -61,18 +81,18 @@ impl Feature for Practice {
     }
 
     fn title(&self) -> Option<String> {
-        let round = self.state.borrow().round.clone()?;
+        let round = self.store.get().round.clone()?;
         Some(round.line.as_ref().map_or(text!("Ten mixed exercises"), |it| it.kind.title()).into())
     }
 
     fn switch_screen(self: Rc<Self>) {
-        let line = self.state.borrow().line.clone();
+        let line = self.store.get().line.clone();
         self.add_entry(Some(&line));
         platform::focus_when_drawn("practice-title");
     }
 
     fn take_cue(self: Rc<Self>, cue: Cue) {
-        let step = self.state.borrow().round.as_ref().and_then(|it| it.attempt()?.step);
+        let step = self.store.get().round.as_ref().and_then(|it| it.attempt()?.step);
         self.act(match (cue, step) {
             (Cue::Next, Some(step)) => Act::Make(Move::GoTo(step + 1)),
             (Cue::Back, Some(step)) => Act::Make(Move::GoTo(step.saturating_sub(1))),
@@ -91,17 +111,15 @@ impl Practice {
 
     /// Opens what the address names, in the current language. Returns false if that is open already.
     fn follow_address(&self) -> bool {
-        let mut state = self.state.borrow_mut();
-        let now = (FRAME.named(), text::language());
-        let (line, place) = match state.followed.replace(now.clone()) {
+        let (state, now) = (self.store.get(), Followed::now());
+        let (line, place) = match self.followed.replace(Some(now.clone())) {
             Some(before) if before == now => return false,
-            Some(before) if before.0 == now.0 => (
+            Some(before) if before.line == now.line => (
                 state.round.as_ref().map(|_| state.line.clone()),
                 state.round.as_ref().map(|it| it.save()),
             ),
-            _ => (now.0.clone(), now.0.as_deref().and_then(saved_place)),
+            _ => (now.line.clone(), now.line.as_deref().and_then(saved_place)),
         };
-        drop(state);
         self.open(line.as_deref(), place);
         true
     }
@@ -123,8 +141,9 @@ impl Practice {
 
     /// Opens the form for an assignment. It gets the open exercise, if there is one.
     pub fn make_sheet(&self) {
-        let line = self.state.borrow().round.as_ref().and_then(|it| it.line_at_level());
-        self.state.borrow_mut().for_sheet = line.map(|it| it.to_string());
+        let line = self.store.get().round.as_ref().and_then(|it| it.line_at_level());
+        let exercise = line.map(|it| it.to_string());
+        Handover::change(&self.driver, |it| it.exercise = exercise);
         self.add_entry(None);
         self.open(None, None);
         self.driver.open(Destination::Tab(ASSIGN));
@@ -133,31 +152,30 @@ impl Practice {
 
     fn add_entry(&self, line: Option<&str>) {
         FRAME.add_entry(line, None);
-        self.state.borrow_mut().followed = Some((FRAME.named(), text::language()));
+        self.followed.set(Some(Followed::now()));
     }
 
     fn open(&self, line: Option<&str>, place: Option<String>) {
         let line = line.filter(|it| !it.trim().is_empty());
         let opened = line.map(|it| Round::open(it, &*platform::text_storage(), seed())).transpose();
-        let mut state = self.state.borrow_mut();
-        (state.problem, state.own) = (opened.as_ref().err().map(|it| it.message.clone()), None);
-        (state.round, state.line) =
-            (opened.ok().flatten().map(Rc::new), line.unwrap_or_default().to_owned());
-        drop(state);
+        self.store.set(State {
+            line: line.unwrap_or_default().to_owned(),
+            own: None,
+            problem: opened.as_ref().err().map(|it| it.message.clone()),
+            round: opened.ok().flatten().map(Rc::new),
+        });
         self.change(|round| place.iter().for_each(|it| round.resume(it)));
     }
 
     /// Changes the open round, and saves the reader's place in it.
     pub fn change(&self, change: impl FnOnce(&mut Round)) {
-        let mut state = self.state.borrow_mut();
-        let entry = platform::tab_entry(PLACE, &format!("?{}", state.line));
-        if let Some(round) = &mut state.round {
+        self.store.reduce_mut(|state| {
+            let Some(round) = &mut state.round else { return };
             change(Rc::make_mut(round));
+            let entry = platform::tab_entry(PLACE, &format!("?{}", state.line));
             // Without room, a reload brings other numbers.
             let _ = entry.map(|(storage, key)| storage.set_item(&key, &round.save()));
-        }
-        drop(state);
-        self.driver.redraw();
+        });
     }
 
     pub fn act(self: &Rc<Self>, act: Act) {
@@ -172,7 +190,7 @@ impl Practice {
 
     /// After an exercise whose line gave all values, the address has only the kind. Back leads to that exercise.
     pub fn leave_whole_line(&self) {
-        let mut state = self.state.borrow_mut();
+        let state = self.store.get();
         let kind = state
             .round
             .as_ref()
@@ -184,8 +202,7 @@ impl Practice {
         {
             platform::tab_entry(PLACE, &format!("?{}", state.line))
                 .inspect(|(storage, key)| drop(storage.remove_item(key)));
-            kind.clone_into(&mut state.line);
-            drop(state);
+            self.store.reduce_mut(|state| kind.clone_into(&mut state.line));
             self.add_entry(Some(kind));
             self.change(|_| {});
         }
@@ -193,21 +210,16 @@ impl Practice {
 
     /// Shows the form Own numbers, or the exercise again.
     pub fn edit(&self, is_edited: bool) {
-        let mut state = self.state.borrow_mut();
-        state.own = state
-            .round
-            .as_ref()
-            .and_then(|it| it.attempt())
-            .filter(|_| is_edited)
-            .map(|it| it.exercise.line.clone());
-        drop(state);
-        self.driver.redraw();
+        self.store.reduce_mut(|state| {
+            let attempt = state.round.as_ref().and_then(|it| it.attempt());
+            state.own = attempt.filter(|_| is_edited).map(|it| it.exercise.line.clone());
+        });
         platform::focus_when_drawn(if is_edited { "own-numbers-title" } else { "practice-title" });
     }
 
     async fn open_playground(self: Rc<Self>) {
         let Some(offer) =
-            self.state.borrow().round.as_ref().and_then(|it| it.attempt()?.exercise.offer())
+            self.store.get().round.as_ref().and_then(|it| it.attempt()?.exercise.offer())
         else {
             return;
         };

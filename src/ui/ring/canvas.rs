@@ -8,7 +8,7 @@ use yew::NodeRef;
 
 use super::messages::MessagePainter;
 use crate::base::MessageId;
-use crate::ui::driver::{Access, Feature};
+use crate::ui::driver::{Routine, Access, Service};
 use ringscope_page::drawing::geometry::{CENTRE, Point, Rect};
 use ringscope_page::ring::cargo::cargo;
 use ringscope_page::ring::flow::dots;
@@ -21,11 +21,11 @@ pub struct RingCanvas {
     driver: Access,
     pub element: NodeRef,
     /// That of the picture below the canvas.
-    pub(super) layout: RefCell<Option<Rc<Layout>>>,
+    layout: RefCell<Option<Rc<Layout>>>,
     painter: RefCell<Option<MessagePainter>>,
 }
 
-impl Feature for RingCanvas {
+impl Service for RingCanvas {
     fn new(driver: Access) -> Self {
         Self {
             driver,
@@ -35,6 +35,12 @@ impl Feature for RingCanvas {
         }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+}
+
+impl Routine for RingCanvas {
     fn before_view(&self) {
         if let Some(painter) = self.painter.borrow_mut().as_mut() {
             painter.traffic.is_game = self.driver.session().board().is_some();
@@ -65,6 +71,10 @@ impl RingCanvas {
         self.painter
             .replace(self.element.cast::<HtmlCanvasElement>().and_then(MessagePainter::new));
         self.before_view();
+    }
+
+    pub(super) fn lay_over(&self, picture: &Rc<Layout>) {
+        self.layout.replace(Some(Rc::clone(picture)));
     }
 
     /// The message painted at a point of the ring, if any.

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::RingCanvas;
 use super::touch::{Toucher, number_in};
 use crate::base::{MessageId, NodeId};
-use crate::ui::driver::Feature;
+use crate::ui::driver::Service;
 use crate::ui::platform;
 use ringscope_page::later;
 use ringscope_page::ring::items::ItemNear;

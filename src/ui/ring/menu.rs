@@ -8,7 +8,7 @@ use crate::base::{Duration, MessageId, Result, VirtualTime, tenths};
 use crate::protocol::MessageKind;
 use crate::scenario::Line;
 use crate::sim::Flight;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::platform;
 use crate::ui::widgets::fields::typed;
 use ringscope_page::drawing::geometry::{CENTRE, Point};
@@ -94,7 +94,6 @@ pub fn gist(flight: &Flight) -> &'static str {
 
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {
-    pub driver: Handle,
     pub message: MessageId,
     /// The message's position when it was clicked.
     pub place: Point,
@@ -144,7 +143,7 @@ pub fn escape(on_close: &Callback<()>) -> Callback<KeyboardEvent> {
 
 #[component]
 pub(super) fn MessageMenu(props: &MenuProps) -> Html {
-    let MenuProps { driver, message, place, on_message } = props;
+    let (MenuProps { message, place, on_message }, driver) = (props, &use_driver());
     let _names = driver.ask(|it: &PageSession| it.ring_names().clone()).apply();
     let on_close = &on_message.reform(|()| None);
     let (canvas, open, own, on_escape) =

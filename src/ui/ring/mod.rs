@@ -29,11 +29,11 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use crate::base::{MessageId, NodeId};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::widgets::drawing::element;
-use crate::ui::widgets::hooks::use_size;
+use crate::ui::widgets::hooks::{use_carried, use_part, use_size};
 use keys::{KEYS, Keys, node_of};
 use layers::{Content, Layer};
 use menu::{MenuProps, MessageMenu};
@@ -54,7 +54,6 @@ part!(pub MESSAGE_MENU: fn(MenuProps) -> Html = |props| html! { <MessageMenu ..p
 #[derive(Properties, PartialEq)]
 pub struct RingProps {
     pub scene: Rc<Scene>,
-    pub driver: Handle,
     /// Called when a node is clicked, or opened by keyboard.
     pub on_node: Callback<NodeId>,
     /// The element that the ring fills. Without one, it is laid out as a square.
@@ -64,11 +63,12 @@ pub struct RingProps {
 
 #[component]
 pub fn RingPicture(props: &RingProps) -> Html {
-    let RingProps { scene, driver, .. } = props;
+    let (scene, driver) = (&props.scene, &use_driver());
     let _names = scene.names.apply();
     let square = use_node_ref();
     let size = use_size(&props.room);
     let (opened, on_message) = use_menu(driver);
+    let menu = use_part(&MESSAGE_MENU, opened.is_some());
     let tool = partition::use_partition_tool(&square, props, &on_message);
     let touch = use_touch();
     let is_gliding = use_glide(scene);
@@ -78,7 +78,7 @@ pub fn RingPicture(props: &RingProps) -> Html {
         });
     let lit_items = if lit.words.is_empty() { scene.moved() } else { lit.items.clone() };
     let layout = Rc::new(Layout::of(scene, size, &lit_items));
-    RingCanvas::of(driver).layout.replace(Some(Rc::clone(&layout)));
+    RingCanvas::of(driver).lay_over(&layout);
     // The page paints after a new scene, but does not know of these changes.
     use_effect_with((size, *touch, driver.clone()), |(.., driver)| driver.paint());
     let at = use_state(|| 0usize);
@@ -139,8 +139,8 @@ pub fn RingPicture(props: &RingProps) -> Html {
             } else {
                 <p class="ring-told" role="status">{ lit.words.clone() }</p>
             }
-            if let Some((Opened { message, place, .. }, menu)) = opened.zip(MESSAGE_MENU.get()) {
-                { menu(MenuProps { message, place, driver: driver.clone(), on_message: on_message.clone() }) }
+            if let Some((Opened { message, place, .. }, menu)) = opened.zip(menu) {
+                { menu(MenuProps { message, place, on_message: on_message.clone() }) }
             }
         </div>
     }
@@ -152,11 +152,12 @@ fn use_glide(scene: &Scene) -> bool {
     /// The time of the transition in `www/style/ring.css`.
     const GLIDE_MS: f64 = 450.0;
     let position = scene.focus.as_ref().map(|it| it.key.position);
-    let (shown, now) = (use_mut_ref(|| (position, f64::NEG_INFINITY)), platform::clock_ms());
-    if shown.borrow().0 != position {
-        shown.replace((position, now));
-    }
-    let since = shown.borrow().1;
+    let now = platform::clock_ms();
+    let (_, since) = use_carried(|last| match last {
+        Some((shown, since)) if shown == position => (shown, since),
+        Some(_) => (position, now),
+        None => (position, f64::NEG_INFINITY),
+    });
     now - since < GLIDE_MS
 }
 
@@ -174,7 +175,6 @@ struct Opened {
 #[hook]
 fn use_menu(driver: &Handle) -> (UseStateHandle<Option<Opened>>, Callback<Option<MessageId>>) {
     let opened = use_state_eq(|| None::<Opened>);
-    let redraw = use_force_update();
     let on_message = {
         let (opened, driver) = (opened.clone(), driver.clone());
         use_callback(*opened, move |message: Option<MessageId>, before| {
@@ -189,14 +189,6 @@ fn use_menu(driver: &Handle) -> (UseStateHandle<Option<Opened>>, Callback<Option
             opened.set(next.map(|(message, place)| Opened { message, place, was_playing }));
             if let Some((message, _)) = next {
                 driver.perform(Action::SetPlaying(false));
-                if MESSAGE_MENU.get().is_none() {
-                    let redraw = redraw.clone();
-                    wasm_bindgen_futures::spawn_local(async move {
-                        // After a failure, the next click tries again.
-                        let _ = MESSAGE_MENU.load().await;
-                        redraw.force_update();
-                    });
-                }
                 driver.perform(Action::Select(Some(Selection::Message(message))));
             } else if before.is_some() && was_playing {
                 driver.perform(Action::SetPlaying(true));

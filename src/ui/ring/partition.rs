@@ -15,7 +15,7 @@ use super::pointer::{Drag, Pressed, use_pointer};
 use super::{Layout, RingCanvas, RingProps};
 use crate::base::{Error, MessageId, NodeId, Result};
 use crate::scenario::Line;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::platform;
 use crate::ui::widgets::drawing::element;
 use crate::ui::widgets::hooks::use_window_event;
@@ -98,7 +98,7 @@ pub(super) fn use_partition_tool(
     props: &RingProps,
     on_message: &Callback<Option<MessageId>>,
 ) -> UseReducerHandle<PartitionTool> {
-    let RingProps { scene, driver, .. } = props;
+    let (scene, driver) = (&props.scene, &use_driver());
     let tool = use_reducer(PartitionTool::default);
     let called = tool.dispatcher();
     use_window_event(CALL, Callback::from(move |()| called.dispatch(ToolAction::Arm(true))));

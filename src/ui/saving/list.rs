@@ -1,16 +1,17 @@
 //! The list of saved clusters: those from before a Reset, other branches, changed guests, and the versions of
 //! other tabs. Only the reader deletes one, and can undo that.
 
-use std::cell::RefCell;
 
+use ringscope_page::session::{cursor, PageSession};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
+use yewdux::use_store_value;
 
-use super::state::Saving;
+use super::state::{SavedClusters, Saving};
 use crate::base::Result;
 use crate::scenario::Line;
-use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::platform;
 use crate::ui::widgets::fields::problem;
 use crate::ui::widgets::hooks::use_message;
@@ -18,15 +19,6 @@ use ringscope_page::address::{EXPLORE, explores, with_tab, without_cluster};
 use ringscope_page::history::snapshots::ago;
 use ringscope_page::saving::Listed;
 use ringscope_page::{data, text};
-
-/// The clusters that the reader has deleted in this tab, with their bytes.
-struct Deleted(RefCell<Vec<(Listed, Vec<u8>)>>);
-
-impl Feature for Deleted {
-    fn new(_: Access) -> Self {
-        Self(RefCell::default())
-    }
-}
 
 #[derive(Clone)]
 enum Change {
@@ -39,7 +31,8 @@ enum Change {
 
 #[autoprops]
 #[component]
-pub fn SavedList(driver: &Handle, listed: &Vec<Listed>) -> Html {
+pub fn SavedList(listed: &Vec<Listed>) -> Html {
+    let driver = &use_driver();
     let error = use_message();
     let failed = error.setter();
     let change = driver.on(move |driver, change: Change| {
@@ -50,7 +43,7 @@ pub fn SavedList(driver: &Handle, listed: &Vec<Listed>) -> Html {
     });
     let refresh = change.clone();
     use_effect_with((), move |()| refresh.emit(Change::Refresh));
-    let deleted = Deleted::of(driver).0.borrow().last().map(|(listed, _)| listed.summary.title());
+    let deleted = use_store_value::<SavedClusters>().deleted.last().map(|(listed, _)| listed.summary.title());
     html! {
         <>
             <h2 id="saved-title" tabindex="-1">{ text!("Saved clusters") }</h2>
@@ -65,21 +58,19 @@ pub fn SavedList(driver: &Handle, listed: &Vec<Listed>) -> Html {
                     <button type="button" id="undo-saved" onclick={change.reform(|_| Change::Undo)}>{ text!("Undo") }</button>
                 </div>
             }
-            <ul class="saved-list unmarked">{ for listed.iter().map(|it| row(it, &Saving::of(driver), &change)) }</ul>
+            <ul class="saved-list unmarked">{ for listed.iter().map(|it| row(it, listed, driver, &change)) }</ul>
         </>
     }
 }
 
-fn row(listed: &Listed, saving: &Saving, change: &Callback<Change>) -> Html {
-    let (Listed { id, summary }, session, name) =
-        (listed, saving.driver.session(), listed.summary.title());
-    let branch = saving.saver.borrow().branch_of(id);
-    let is_shown = branch == Some(session.history().branch().id);
-    let has_sibling = saving.listed.borrow().iter().any(|it| it.is_sibling_of(listed));
+fn row(listed: &Listed, all: &[Listed], driver: &Handle, change: &Callback<Change>) -> Html {
+    let (Listed { id, summary }, name) = (listed, listed.summary.title());
+    let is_shown = Saving::of(driver).branch_of(id) == Some(driver.ask(cursor).branch);
+    let has_sibling = all.iter().any(|it| it.is_sibling_of(listed));
     let traits = summary.traits().chain(has_sibling.then(|| text!("one tab's version")));
     let label = summary.name().map_or(text!("Name (optional)"), |_| text!("New name"));
     let (opened, deleted) = (id.clone(), id.clone());
-    let onclick = saving.driver.on_click(move |driver| open(&Saving::of(driver), Some(&opened)));
+    let onclick = driver.on_click(move |driver| open(&Saving::of(driver), Some(&opened)));
     html! {
         <li key={id.clone()} data-id={id.clone()} aria-current={is_shown.then_some("true")}>
             <div>
@@ -98,7 +89,7 @@ fn row(listed: &Listed, saving: &Saving, change: &Callback<Change>) -> Html {
                 <button type="button" class="small open" aria-label={text!("Open {name}", name)} {onclick}>{ text!("Open") }</button>
                 <button type="button" class="small delete" aria-label={text!("Delete {name}", name)}
                     onclick={change.reform(move |_| Change::Delete(deleted.clone()))}>{ text!("Delete") }</button>
-            } else if session.is_guest() {
+            } else if driver.ask(PageSession::is_guest) {
                 <button type="button" class="small open" {onclick}>{ text!("Make it my cluster") }</button>
             } else {
                 <span class="hint">{ text!("current") }</span>
@@ -115,7 +106,7 @@ pub fn open(saving: &Saving, id: Option<&str>) {
 }
 
 async fn apply(driver: &Handle, change: Change) -> Result<()> {
-    let (saving, deleted) = (Saving::of(driver), Deleted::of(driver));
+    let (saving, clusters) = (Saving::of(driver), driver.local_store::<SavedClusters>());
     let database = saving.database().await?;
     match change {
         Change::Refresh => return Ok(saving.refresh().await?),
@@ -123,22 +114,22 @@ async fn apply(driver: &Handle, change: Change) -> Result<()> {
             return driver.run(&Line::Branch { name: None, rename: Some(name) });
         }
         Change::Delete(id) => {
-            if let Some(cluster) = database.read(&id).await?.filter(|(listed, _)| listed.id == id)
-                && database.delete(&cluster.0).await?
+            if let Some((listed, bytes)) = database.read(&id).await?.filter(|(listed, _)| listed.id == id)
+                && database.delete(&listed).await?
             {
-                deleted.0.borrow_mut().push(cluster);
-                let branch = saving.saver.borrow().branch_of(&id);
-                branch.into_iter().for_each(|branch| saving.driver.session_mut().discard(branch));
-                driver.redraw();
+                clusters.reduce_mut(|it| it.deleted.push((listed, bytes.into())));
+                if let Some(branch) = saving.branch_of(&id) {
+                    driver.change(|session| session.discard(branch));
+                }
             }
         }
         Change::Undo => {
-            let Some((mut listed, bytes)) = deleted.0.borrow().last().cloned() else {
+            let Some((mut listed, bytes)) = clusters.get().deleted.last().cloned() else {
                 return Ok(());
             };
             listed.summary.saved_ms = js_sys::Date::now() as u64;
             database.write(&listed, 0, &bytes).await?;
-            deleted.0.borrow_mut().retain(|(it, _)| it.id != listed.id);
+            clusters.reduce_mut(|it| it.deleted.retain(|(other, _)| other.id != listed.id));
         }
     }
     // The button that had the focus is gone.

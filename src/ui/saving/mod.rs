@@ -20,7 +20,7 @@ mod status;
 
 use yew::prelude::*;
 
-use super::driver::{Feature, Handle, failure};
+use super::driver::{Handle, failure};
 use super::platform::parts::{Later, part};
 use super::share::InitialRun;
 use super::{platform, widgets};
@@ -34,7 +34,7 @@ use ringscope_page::text;
 pub struct Code {
     reopen: fn() -> Later<Result<Option<InitialRun>>>,
     status: fn(&Handle) -> Html,
-    earlier: fn(&Handle) -> Html,
+    earlier: fn() -> Html,
     warning: fn(&Handle) -> Html,
 }
 
@@ -42,8 +42,8 @@ part!(
     pub CODE: Code = Code {
         reopen: || Box::pin(reopening::reopen()),
         status: status::status,
-        earlier: status::earlier,
-        warning: |driver| status::warning(&state::Saving::of(driver)),
+        earlier: || html! { <status::Earlier /> },
+        warning: status::warning,
     },
     in saving
 );
@@ -97,8 +97,8 @@ pub fn status(driver: &Handle) -> Html {
 }
 
 /// The button that leads to the clusters of earlier visits and other tabs.
-pub fn earlier(driver: &Handle) -> Html {
-    CODE.get().filter(|_| is_on()).map(|code| (code.earlier)(driver)).unwrap_or_default()
+pub fn earlier() -> Html {
+    CODE.get().filter(|_| is_on()).map(|code| (code.earlier)()).unwrap_or_default()
 }
 
 /// The warning that work is not saved. Every screen draws it, which starts the saving.

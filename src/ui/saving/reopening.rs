@@ -4,7 +4,7 @@ use super::database::Database;
 use super::state::Saving;
 use super::{former, own};
 use crate::base::{ErrorKind, Result};
-use crate::ui::driver::{Driver, Feature};
+use crate::ui::driver::{Driver, Service};
 use crate::ui::platform;
 use crate::ui::share::{self, InitialRun, LinkRemark, SLICE_MS};
 use ringscope_page::saving::Reopening;
@@ -43,7 +43,7 @@ pub async fn reopen() -> Result<Option<InitialRun>> {
         session,
         reopened.notice.map(str::to_owned).into_iter().collect(),
     );
-    LinkRemark::of(&run.driver).0.replace(remark.map(str::to_owned));
+    run.driver.store().set(LinkRemark(remark.map(str::to_owned)));
     Saving::of(&run.driver).resume(reopened);
     Ok(Some(run))
 }

@@ -7,17 +7,16 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
+use yewdux::{Dispatch, Store};
 
 use super::database::{Database, Refusal, Result};
 use super::{former, own};
 use crate::travel::BranchId;
-use crate::ui::driver::{Access, Feature, failure};
+use crate::ui::driver::{large_store, Routine, Access, Service, failure};
 use crate::ui::platform::{self, Unsaved};
 use ringscope_page::address::{names_cluster, run_of_fragment};
 use ringscope_page::saving::{Listed, Occasion, Reopened, Saver, Write, Written};
 
-/// The event of the window after which the status is drawn again, without the rest of the page.
-pub const CHANGED: &str = "saving-changed";
 /// Time without any change after which the page is at rest, in milliseconds.
 const REST_MS: u32 = 700;
 /// During playback, the time that has passed is written this often, in milliseconds.
@@ -27,20 +26,35 @@ const RETRY_MS: u32 = 3_000;
 /// Siblings whose last changes are closer than this are from the same sitting, in milliseconds.
 const SITTING_MS: u64 = 3_600_000;
 
-pub struct Saving {
-    pub driver: Access,
-    pub saver: RefCell<Saver>,
-    database: RefCell<Option<Database>>,
-    /// The saved clusters of all tabs, newest first.
-    pub listed: RefCell<Vec<Listed>>,
+/// A write changes this store, so only its own components follow it.
+#[derive(Clone, Default)]
+pub struct SavedClusters {
+    /// Those of all tabs, newest first.
+    pub listed: Vec<Listed>,
+    /// Those that the reader has deleted in this tab, with their bytes.
+    pub deleted: Vec<(Listed, Rc<[u8]>)>,
+}
+
+large_store!(SavedClusters);
+
+#[derive(Clone, Default, PartialEq, Store)]
+pub struct Warnings {
     /// Why the last attempt to save has failed.
-    pub refusal: Cell<Option<Refusal>>,
+    pub refusal: Option<Refusal>,
     /// Whether the reader has closed the warning about that.
-    pub is_dismissed: Cell<bool>,
+    pub is_dismissed: bool,
     /// Set when another tab has changed the same cluster, until the reader has seen that.
-    pub has_sibling: Cell<bool>,
+    pub has_sibling: bool,
     /// The id of the reader's changed copy of the address's cluster, while the page offers it.
-    pub copy: RefCell<Option<String>>,
+    pub copy: Option<String>,
+}
+
+pub struct Saving {
+    driver: Access,
+    clusters: Dispatch<SavedClusters>,
+    warnings: Dispatch<Warnings>,
+    saver: RefCell<Saver>,
+    database: RefCell<Option<Database>>,
     /// The occasion that waits for the writes in progress.
     due: Cell<Option<Occasion>>,
     is_busy: Cell<bool>,
@@ -52,7 +66,7 @@ pub struct Saving {
     is_leaving: Cell<bool>,
 }
 
-impl Feature for Saving {
+impl Service for Saving {
     fn new(driver: Access) -> Self {
         // A phone may close a hidden tab without any further event.
         let handle = driver.clone();
@@ -83,14 +97,11 @@ impl Feature for Saving {
             .then(|| crc32c::crc32c(format!("{query}{run}").as_bytes()));
         let own = Cell::new(driver.session().own_branch());
         Self {
+            clusters: driver.local_store(),
+            warnings: driver.store(),
             driver,
             saver: RefCell::new(saver),
             database: RefCell::default(),
-            listed: RefCell::default(),
-            refusal: Cell::default(),
-            is_dismissed: Cell::default(),
-            has_sibling: Cell::default(),
-            copy: RefCell::default(),
             due: Cell::default(),
             is_busy: Cell::default(),
             progress_ms: Cell::default(),
@@ -100,6 +111,12 @@ impl Feature for Saving {
         }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+}
+
+impl Routine for Saving {
     fn before_view(&self) {
         let this = Self::of(&self.driver);
         let is_recent = platform::clock_ms() - self.progress_ms.get() < PROGRESS_MS;
@@ -122,6 +139,11 @@ impl Saving {
         self.saver.borrow().unsaved(&self.driver.session())
     }
 
+    /// The branch of the session that is saved under an id.
+    pub fn branch_of(&self, id: &str) -> Option<BranchId> {
+        self.saver.borrow().branch_of(id)
+    }
+
     pub async fn database(&self) -> Result<Database> {
         let connected = self.database.borrow().clone();
         match connected {
@@ -136,8 +158,7 @@ impl Saving {
     pub async fn refresh(&self) -> Result<()> {
         let mut listed = self.database().await?.list().await?;
         listed.sort_by_key(|it| Reverse(it.summary.saved_ms));
-        self.listed.replace(listed);
-        platform::tell(CHANGED);
+        self.clusters.reduce_mut(|it| it.listed = listed);
         Ok(())
     }
 
@@ -156,11 +177,8 @@ impl Saving {
                 && it.summary.address == saver.address
                 && saver.branch_of(&it.id).is_none()
         };
-        let Some(id) = self.listed.borrow().iter().find(is_copy).map(|it| it.id.clone()) else {
-            return;
-        };
-        self.copy.replace(Some(id));
-        self.driver.redraw();
+        let copy = self.clusters.get().listed.iter().find(is_copy).map(|it| it.id.clone());
+        self.warnings.reduce_mut(|it| it.copy = copy);
     }
 
     /// The reader may have closed two tabs, and miss the work of the other one.
@@ -168,9 +186,8 @@ impl Saving {
         let Some(shown) = self.shown() else { return };
         let is_recent =
             |it: &Listed| it.summary.saved_ms.abs_diff(shown.summary.saved_ms) < SITTING_MS;
-        if self.listed.borrow().iter().any(|it| it.is_sibling_of(&shown) && is_recent(it)) {
-            self.has_sibling.set(true);
-            self.driver.redraw();
+        if self.clusters.get().listed.iter().any(|it| it.is_sibling_of(&shown) && is_recent(it)) {
+            self.warnings.reduce_mut(|it| it.has_sibling = true);
         }
     }
 
@@ -178,7 +195,7 @@ impl Saving {
     pub fn shown(&self) -> Option<Listed> {
         let saver = self.saver.borrow();
         let id = saver.id_of(self.driver.session().history().branch().id)?;
-        self.listed.borrow().iter().find(|it| it.id == id).cloned()
+        self.clusters.get().listed.iter().find(|it| it.id == id).cloned()
     }
 
     fn shows(&self, branch: BranchId) -> bool {
@@ -211,7 +228,7 @@ impl Saving {
             if occasion > Occasion::Command {
                 self.progress_ms.set(platform::clock_ms());
             }
-            self.saver.borrow_mut().follow(&mut self.driver.session_mut(), occasion);
+            self.driver.backstage(|session| self.saver.borrow_mut().follow(session, occasion));
             let Some(result) = self.write_changes().await else { continue };
             self.report(result.err());
             if result.is_err() {
@@ -261,16 +278,16 @@ impl Saving {
         let is_only_copy = match &write.original {
             Some(original) => self.delete(original).await?,
             None => {
-                let mut listed = self.listed.borrow_mut();
-                listed.retain(|it| it.id != write.listed.id);
-                listed.insert(0, write.listed.clone());
+                self.clusters.reduce_mut(|SavedClusters { listed, .. }| {
+                    listed.retain(|it| it.id != write.listed.id);
+                    listed.insert(0, write.listed.clone());
+                });
                 true
             }
         };
         if !is_only_copy || written == Written::WithoutStart {
             self.refresh().await?;
-            self.has_sibling.set(true);
-            self.driver.redraw();
+            self.warnings.reduce_mut(|it| it.has_sibling = true);
         }
         Ok(())
     }
@@ -290,10 +307,9 @@ impl Saving {
     }
 
     fn report(&self, refusal: Option<Refusal>) {
-        if self.refusal.replace(refusal) == refusal {
-            return platform::tell(CHANGED);
-        }
-        self.is_dismissed.set(false);
-        self.driver.redraw();
+        self.warnings.reduce_mut(|it| {
+            it.is_dismissed &= it.refusal == refusal;
+            it.refusal = refusal;
+        });
     }
 }

@@ -10,7 +10,7 @@ use crate::ui::driver::Handle;
 use crate::ui::platform::{self, page_address};
 use crate::ui::ring::picture;
 use crate::ui::widgets::fields::{chosen_value, edit, list};
-use crate::ui::widgets::{PanelProps, manual};
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps, manual};
 use ringscope_course::lessons::Origin;
 use ringscope_page::address::{Destination, Panel, encoded};
 use ringscope_page::data::table::current_table;
@@ -142,7 +142,8 @@ const FORMS: [Form; 7] = [
 
 #[component]
 pub fn SharePanel(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, .. } = props;
+    let panel = &use_panel(props);
+    let PanelContext { view, driver, .. } = panel;
     let texts = use_state(|| None::<Rc<ShareTexts>>);
     let options = use_state(|| {
         let table = driver.ask(current_table).map(|it| it.name);

@@ -1,16 +1,16 @@
 //! The tab of the Share dialog that makes a figure of what is on the screen.
 
-use std::cell::RefCell;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
+use yewdux::Store;
 
 use super::dialog::{CopyBlock, local_notice};
-use crate::ui::driver::{Access, Feature};
+use crate::ui::driver::{Service};
 use crate::ui::platform;
 use crate::ui::views::Views;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::fields::{edit, options};
 use crate::ui::widgets::manual;
 use ringscope_page::figure::Control;
@@ -20,22 +20,18 @@ use ringscope_page::text;
 use ringscope_page::views::Kind;
 
 /// The figure as the user has left it, with the commands that it was made of.
-struct Edited(RefCell<Option<(String, Markup)>>);
-
-impl Feature for Edited {
-    fn new(_: Access) -> Self {
-        Self(RefCell::new(None))
-    }
-}
+#[derive(Clone, Default, PartialEq, Store)]
+struct Edited(Option<(String, Markup)>);
 
 #[component]
-pub fn FigurePanel(PanelProps { driver, .. }: &PanelProps) -> Html {
+pub fn FigurePanel(props: &PanelProps) -> Html {
+    let PanelContext { driver, .. } = &use_panel(props);
     let first = use_memo((), |()| driver.ask(markup_of_screen));
-    let (edited, fresh) = (Edited::of(driver), (*first).clone().unwrap_or_default());
+    let (edited, fresh) = (driver.local_store::<Edited>(), (*first).clone().unwrap_or_default());
     // The last line only says how far the time has passed.
     let scenario = fresh.scenario.trim_end_matches(|it| it != '\n').to_owned();
     let commands = Markup { scenario, item: String::new(), ..fresh.clone() }.query();
-    let markup = use_state(|| match edited.0.take() {
+    let markup = use_state(|| match edited.get().0.clone() {
         Some((before, markup)) if before == commands => markup,
         _ if fresh.view != "ring" => fresh,
         _ => Markup {
@@ -43,7 +39,7 @@ pub fn FigurePanel(PanelProps { driver, .. }: &PanelProps) -> Html {
             ..fresh
         },
     });
-    edited.0.replace(Some((commands, (*markup).clone())));
+    use_effect_with((commands, (*markup).clone()), move |it| edited.set(Edited(Some(it.clone()))));
     if let Err(error) = &*first {
         return html! { <p class="notice">{ &error.message }</p> };
     }

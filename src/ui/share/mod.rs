@@ -22,8 +22,8 @@ use ringscope_page::session::PageSession;
 use ringscope_page::session::pace::Speed;
 use ringscope_page::share::{Run, own_text, replay_on};
 
-part!(pub DIALOG: Draw = |props| html! { <dialog::SharePanel ..props.clone() /> }, in share);
-part!(pub FIGURE_DIALOG: Draw = |props| html! { <figure::FigurePanel ..props.clone() /> }, in embed);
+part!(pub DIALOG: Draw = |panel| html! { <dialog::SharePanel ..panel.props() /> }, in share);
+part!(pub FIGURE_DIALOG: Draw = |panel| html! { <figure::FigurePanel ..panel.props() /> }, in embed);
 part!(PREPARE: fn(String) -> Later<Result<Replayer>> = |text| Box::pin(prepare(text)), in run);
 part!(READ_TEXT: fn(&str) -> Result<String> = own_text::read, in run);
 

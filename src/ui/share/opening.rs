@@ -2,12 +2,13 @@
 //!
 //! Opening a run may take a few seconds. The page then shows its progress: see www/entrance.
 
-use std::cell::RefCell;
+
+use yewdux::Store;
 
 use crate::base::{Error, Result};
 use crate::scenario;
 use crate::sim::{ClusterConfig, SampleData, World};
-use crate::ui::driver::{Access, Driver, Feature, Handle};
+use crate::ui::driver::{Driver, Handle};
 use crate::ui::platform::parts::{Later, part};
 use crate::ui::{live, platform};
 use ringscope_page::address::run_options::{RunOptions, Scenario};
@@ -34,13 +35,8 @@ pub struct InitialRun {
 }
 
 /// The remark on the run that the page was opened with, until it has been shown.
-pub struct LinkRemark(pub RefCell<Option<String>>);
-
-impl Feature for LinkRemark {
-    fn new(_: Access) -> Self {
-        Self(RefCell::new(None))
-    }
-}
+#[derive(Clone, Default, PartialEq, Store)]
+pub struct LinkRemark(pub Option<String>);
 
 impl InitialRun {
     /// Opens the run that the address names, or else the cluster of Explore or the default one.
@@ -106,7 +102,7 @@ impl InitialRun {
             None => default_stage(&options, &mut messages),
         };
         let run = Self::with_playback(session, messages);
-        LinkRemark::of(&run.driver).0.replace(remark);
+        run.driver.store().set(LinkRemark(remark));
         run
     }
 

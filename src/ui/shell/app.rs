@@ -17,14 +17,14 @@ use super::playback::{playback, strip};
 use super::screen::{skip_link, use_title};
 use super::view_card::{self, use_results};
 use crate::base::NodeId;
-use crate::ui::driver::{Feature, Handle, Shell};
+use crate::ui::driver::{use_driver, Service, Handle, Shell};
 use crate::ui::files::DropZone;
 use crate::ui::host::Host;
 use crate::ui::ring::status::status;
 use crate::ui::ring::suggestions::{next_steps, present_steps};
 use crate::ui::ring::{RingCanvas, RingPicture, picture};
 use crate::ui::views::{Alone, timeline};
-use crate::ui::widgets::{PanelProps, Slot};
+use crate::ui::widgets::{PanelContext, Slot};
 use crate::ui::{challenges, lessons, load, platform, why};
 use ringscope_page::address::Panel;
 use ringscope_page::session::selection::Selection;
@@ -35,17 +35,16 @@ use ringscope_page::views::Kind;
 
 #[derive(Properties, PartialEq)]
 pub struct AppProps {
-    pub driver: Handle,
     /// Messages about parts of the address that could not be applied.
     pub messages: Vec<String>,
 }
 
 #[component]
 pub fn App(props: &AppProps) -> Html {
-    let driver = props.driver.clone();
+    let driver = use_driver();
     let view = use_state(|| driver.view());
     let layout = use_layout(&driver, &props.messages);
-    use_driver(&driver, &view, &layout);
+    use_views(&driver, &view, &layout);
     use_parts(&driver, &layout, &view);
     let room = use_node_ref();
     use_keys(&driver, &layout);
@@ -71,7 +70,7 @@ pub fn App(props: &AppProps) -> Html {
         page.layout.is_lesson().then_some("is-lesson"),
         page.layout.is_game().then_some("game"),
         page.layout.explains().then_some("explains"),
-        (is_task && page.layout.open_feature().is_none() || page.layout.has_own_cards())
+        (is_task && page.layout.open_activity().is_none() || page.layout.has_own_cards())
             .then_some("is-map"),
         (!page.layout.has_side()).then_some("without-side"),
         (!(has_view_card || has_timeline && page.layout.has_wide_tab()))
@@ -96,14 +95,14 @@ pub fn App(props: &AppProps) -> Html {
             </main>
             { notices(&page) }
             { overlay(&page) }
-            <DropZone driver={page.driver.clone()} />
+            <DropZone />
         </>
     }
 }
 
 /// Starts the driver, and updates the view when something happens.
 #[hook]
-fn use_driver(driver: &Handle, view: &UseStateHandle<Rc<View>>, layout: &Layout) {
+fn use_views(driver: &Handle, view: &UseStateHandle<Rc<View>>, layout: &Layout) {
     let (handle, view, layout) = (driver.clone(), view.clone(), use_latest(layout));
     use_effect_with((), move |()| {
         let (host, canvas) = (Host::begin(&handle), RingCanvas::of(&handle));
@@ -158,14 +157,13 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
             <div ref={room.clone()} class="ring-room" hidden={has_timeline || has_diagram || has_item}>
                 <RingPicture
                     scene={Rc::clone(&page.view.scene)}
-                    driver={page.driver.clone()}
                     on_node={page.on_node.clone()}
                     room={room.clone()}
                 />
                 { frame.fill(Slot::Moves(room.clone()), &props) }
             </div>
             if has_timeline { <div class="time-pane">{ timeline(&props, &page.on_node) }</div> }
-            if has_item { <Alone kind={Kind::Item} panel={props.clone()} class="is-first" /> }
+            if has_item { <Alone kind={Kind::Item} panel={props.props()} class="is-first" /> }
             if is_lesson || page.view.scene.board.is_some() {
                 if !layout.explains() { { frame.fill(Slot::Board, &props) } }
                 if is_lesson { { strip(page) } }
@@ -219,8 +217,8 @@ pub struct Page {
 }
 
 impl Page {
-    pub fn panel(&self, is_hidden: bool) -> PanelProps {
-        PanelProps { view: Rc::clone(&self.view), driver: self.driver.clone(), is_hidden }
+    pub fn panel(&self, is_hidden: bool) -> PanelContext {
+        PanelContext { view: Rc::clone(&self.view), driver: self.driver.clone(), is_hidden }
     }
 
     /// The button Why? for the status, unless an explanation is open.

@@ -10,7 +10,7 @@ use super::layout::Overlay;
 use super::parts;
 use crate::protocol::Capability;
 use crate::ui::ring::MessageLegend;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::fields::edit;
 use crate::ui::widgets::terms::glossary;
 use crate::ui::{platform, widgets};
@@ -95,8 +95,8 @@ fn Dialog(label: &'static str, close: &Callback<()>, children: &Html) -> Html {
     }
 }
 
-pub fn help(props: &PanelProps) -> Html {
-    let scene = &props.view.scene;
+pub fn help(panel: &PanelContext) -> Html {
+    let scene = &panel.view.scene;
     let row = |(key, effect): (&'static str, &'static str)| {
         let [key, effect] = [key, effect].map(text::of);
         html! { <><dt><kbd translate="no">{ key }</kbd></dt><dd>{ effect }</dd></> }
@@ -104,7 +104,7 @@ pub fn help(props: &PanelProps) -> Html {
     html! {
         <>
             <MessageLegend placement={scene.lists.topology().basis.placement} is_elastic={scene.is_elastic()}
-                has_partitions={props.view.config.modes.has(Capability::Partitions)} />
+                has_partitions={panel.view.config.modes.has(Capability::Partitions)} />
             <section class="keys">
                 <h3>{ text!("Keyboard shortcuts") }</h3>
                 <dl>{ for LIST.map(row) }</dl>
@@ -112,17 +112,17 @@ pub fn help(props: &PanelProps) -> Html {
                    opens a node, and Escape exits.") }</p>
                 { keys::switch() }
             </section>
-            { terms(props) }
+            { terms(panel) }
         </>
     }
 }
 
-pub fn terms(props: &PanelProps) -> Html {
+pub fn terms(panel: &PanelContext) -> Html {
     let term = |it: &Term| html! { <div><dt>{ it.name.clone() }</dt><dd>{ it.meaning.clone() }</dd></div> };
     html! {
         <section class="glossary">
             <h3>{ text!("Terms") }</h3>
-            <dl>{ for glossary(&props.driver).0.iter().map(term) }</dl>
+            <dl>{ for glossary(&panel.driver).0.iter().map(term) }</dl>
         </section>
     }
 }

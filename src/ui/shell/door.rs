@@ -3,7 +3,6 @@
 //! The current entry of the browser's history says whether the door is shown, so its ways are plain links,
 //! and Back returns to it. `www/entrance/visit.js` marks the entry of a first visit.
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
@@ -14,7 +13,7 @@ use super::header::more;
 use super::notices::NewVersion;
 use super::parts::{DOOR_MENU, PATIENCE_MS, use_preload};
 use crate::base::NodeId;
-use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::driver::{large_store, use_driver, DriverProvider, Handle};
 use crate::ui::figure::ring::{Ring, use_own_driver};
 use crate::ui::files::files_of;
 use crate::ui::{platform, saving};
@@ -39,48 +38,40 @@ pub fn show() {
     platform::tell("popstate");
 }
 
-struct Actions {
-    driver: Access,
-    door: Cell<Door>,
-    _appearance: Vec<EventListener>,
-}
+#[derive(Clone)]
+struct Progress(Door);
 
-impl Feature for Actions {
-    fn new(driver: Access) -> Self {
-        let handle = driver.clone();
-        let appearance = platform::on_appearance_change(move || handle.resized());
-        Self { driver, door: Cell::new(Door::FIRST), _appearance: appearance }
+impl Default for Progress {
+    fn default() -> Self {
+        Self(Door::FIRST)
     }
 }
 
-impl Actions {
-    /// Chooses the step only now, because a second click can come before the buttons are drawn again.
-    fn press(&self, button: usize) {
-        self.take(self.door.get().steps(&self.driver.view().scene)[button]);
-    }
+large_store!(Progress);
 
-    /// The picture is inert, so the node under the pointer is found by its place.
-    fn click(&self, event: &MouseEvent) {
-        let (x, y, scene) =
-            (f64::from(event.client_x()), f64::from(event.client_y()), &self.driver.view().scene);
-        let is_hit = |node: &NodeId| {
-            let area = platform::find(&format!(".door [data-node='{}']", node.0))
-                .map(|it| it.get_bounding_client_rect());
-            area.is_some_and(|it| {
-                (it.left()..it.right()).contains(&x) && (it.top()..it.bottom()).contains(&y)
-            })
-        };
-        if let Some(node) = scene.nodes.iter().map(|it| it.node).find(is_hit) {
-            self.take(Step::of_node(node, scene));
-        }
-    }
+/// Chooses the step only now, because a second click can come before the buttons are drawn again.
+fn press(driver: &Handle, button: usize) {
+    take(driver, driver.get::<Progress>().0.steps(&driver.view().scene)[button]);
+}
 
-    fn take(&self, step: Step) {
-        let mut door = self.door.get();
-        door.take(step, &mut self.driver.session_mut());
-        self.door.set(door);
-        self.driver.redraw();
+/// The picture is inert, so the node under the pointer is found by its place.
+fn click(driver: &Handle, event: MouseEvent) {
+    let (x, y, scene) =
+        (f64::from(event.client_x()), f64::from(event.client_y()), &driver.view().scene);
+    let is_hit = |node: &NodeId| {
+        let area = platform::find(&format!(".door [data-node='{}']", node.0))
+            .map(|it| it.get_bounding_client_rect());
+        area.is_some_and(|it| {
+            (it.left()..it.right()).contains(&x) && (it.top()..it.bottom()).contains(&y)
+        })
+    };
+    if let Some(node) = scene.nodes.iter().map(|it| it.node).find(is_hit) {
+        take(driver, Step::of_node(node, scene));
     }
+}
+
+fn take(driver: &Handle, step: Step) {
+    driver.store().reduce_mut(|Progress(door)| driver.change(|session| door.take(step, session)));
 }
 
 /// Loads the page again if its playground has opened with another cluster than that of Explore, and
@@ -97,15 +88,28 @@ fn explore(playground: &Handle, event: MouseEvent) {
     }
 }
 
-#[autoprops]
+/// The door has a cluster of its own.
 #[component]
-pub fn DoorScreen(playground: &Handle) -> Html {
+pub fn DoorScreen() -> Html {
     let driver = use_memo((), |()| {
         let (_, mut session) = Door::open();
         platform::opening_at().into_iter().for_each(|us| session.begin_at(us));
         Handle::new(session)
     });
+    let on_way = use_driver().on(explore);
+    html! { <DriverProvider driver={(*driver).clone()}><Contents {on_way} /></DriverProvider> }
+}
+
+#[autoprops]
+#[component]
+fn Contents(on_way: &Callback<MouseEvent>) -> Html {
+    let driver = use_driver();
     let view = use_own_driver(&driver);
+    use_effect_with(driver.clone(), |driver| {
+        let driver = driver.clone();
+        let listeners = platform::on_appearance_change(move || driver.resized());
+        move || drop(listeners)
+    });
     use_preload(&driver, Some(PATIENCE_MS));
     // The playground opens while a file is still being dragged, and so gets it.
     use_effect_with((), |()| {
@@ -116,13 +120,11 @@ pub fn DoorScreen(playground: &Handle) -> Html {
         });
         move || drop(listener)
     });
-    let actions = Actions::of(&driver);
-    let door = actions.door.get();
+    let Progress(door) = *driver.get();
     let button = |at: usize| {
-        let actions = Rc::clone(&actions);
         html! {
             <button type="button" id={["door-write", "door-crash", "door-add"][at]} class={(at == 0).then_some("primary")}
-                onclick={move |_| actions.press(at)}>{ door.steps(&view.scene)[at].label() }</button>
+                onclick={driver.on_click(move |driver| press(driver, at))}>{ door.steps(&view.scene)[at].label() }</button>
         }
     };
     let ways = [
@@ -144,13 +146,13 @@ pub fn DoorScreen(playground: &Handle) -> Html {
                     <h1>{ text!("Watch a database survive") }</h1>
                     <p>{ text!("Simulated servers, called nodes, keep three copies of each item, as in Amazon’s Dynamo.") }</p>
                 </header>
-                <div class="card" onclick={driver.on(|driver, event| Actions::of(driver).click(&event))}>
-                    <Ring scene={Rc::clone(&view.scene)} driver={(*driver).clone()}
+                <div class="card" onclick={driver.on(click)}>
+                    <Ring scene={Rc::clone(&view.scene)}
                         label={text!("Nodes around a ring. Three of them store the gate of a flight.")} />
                     <p id="door-caption" role="status">{ door.caption(&view.scene) }</p>
                     <div class="steps">{ for (0..3).map(button) }</div>
                 </div>
-                <nav onclick={playground.on(explore)}>{ for ways.into_iter().zip(ICONS).map(way) }</nav>
+                <nav onclick={on_way}>{ for ways.into_iter().zip(ICONS).map(way) }</nav>
             </main>
             <div class="notices"><NewVersion /></div>
         </>

@@ -58,7 +58,7 @@ pub fn ways_back(page: &Page) -> Html {
 pub fn task_header(page: &Page) -> Html {
     html! {
         <header class="head task-head">
-            if !page.is_bare() && page.layout.open_feature().is_none() { { logo(&page.driver) } }
+            if !page.is_bare() && page.layout.open_activity().is_none() { { logo(&page.driver) } }
             { page.fill(Slot::Header) }
             if page.layout.is_homework() { <h1>{ text!("Homework") }</h1><span class="grow"></span> }
             if page.layout.is_course() {
@@ -124,7 +124,7 @@ pub fn more<T: Copy>(part: &'static Part<T>, contents: Option<Html>, driver: &Ha
 
 /// Returns a handler that fetches the code of a popover when it opens.
 fn fetch<T: Copy>(part: &'static Part<T>, driver: &Handle) -> Callback<Event> {
-    driver.on(move |driver, _| widgets::fetch(part, driver))
+    driver.on(move |driver, _| driver.fetch(part))
 }
 
 fn share(layout: &Layout) -> Html {

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::layout::{Layout, Overlay, is_choice, use_latest};
 use crate::scenario::Line;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::history::mark_here;
 use crate::ui::platform;
 use crate::ui::ring::suggestions::Suggestions;
@@ -99,7 +99,7 @@ fn cue_of(event: &KeyboardEvent, layout: &Layout) -> Option<Cue> {
 
 fn follow(cue: Cue, driver: &Handle, layout: &Layout) {
     layout.drawer.set(None);
-    match (layout.open_feature(), cue) {
+    match (layout.open_activity(), cue) {
         (Some(feature), _) => feature.take_cue(cue),
         (None, Cue::Next) => driver.perform(Action::Step),
         (None, Cue::Back) => driver.perform(Action::StepBack),
@@ -133,7 +133,7 @@ fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool
     };
     // Errors are shown in the command history.
     match event.key().as_str() {
-        key @ ("," | ".") if layout.has_own_cards() && layout.open_feature().is_some() => {
+        key @ ("," | ".") if layout.has_own_cards() && layout.open_activity().is_some() => {
             follow(if key == "." { Cue::Next } else { Cue::Back }, driver, layout)
         }
         " " | "k" if layout.tab() == Some(BUILD) => platform::click("play-run"),

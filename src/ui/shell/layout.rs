@@ -1,5 +1,7 @@
 //! The layout of the page: available tabs, open parts, and present mode.
 
+use crate::ui::widgets::PresentMode;
+use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::events::EventListener;
@@ -11,7 +13,7 @@ use super::activities;
 use super::keys::KEYS_OFF;
 use super::view_card::{ViewCard, use_view_card};
 use super::width::{PanelWidth, use_panel_width};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{OpenActivity, Handle};
 use crate::ui::load::WantedAnomaly;
 use crate::ui::widgets::hooks::use_flag;
 use crate::ui::{challenges, homework, platform};
@@ -114,8 +116,8 @@ impl Layout {
         }
     }
 
-    /// The feature whose lesson or challenge is on the screen.
-    pub fn open_feature(&self) -> Option<Rc<dyn Feature>> {
+    /// The lesson, challenge, level or exercise that is on the screen.
+    pub fn open_activity(&self) -> Option<Rc<dyn OpenActivity>> {
         self.driver.open_in(self.tab()?)
     }
 
@@ -123,7 +125,7 @@ impl Layout {
     pub fn is_game(&self) -> bool {
         self.tab() == Some(learn::CHALLENGES)
             && !challenges::PANEL.has_failed()
-            && self.open_feature().is_none_or(|it| it.has_own_screen())
+            && self.open_activity().is_none_or(|it| it.has_own_screen())
     }
 
     /// Whether Build or Practice has the page to itself. They draw their own cards, and no ring.
@@ -135,7 +137,7 @@ impl Layout {
     /// Whether a lesson has the page to itself.
     pub fn is_lesson(&self) -> bool {
         self.tab() == Some(learn::LESSONS)
-            && self.open_feature().is_some_and(|it| it.has_own_screen())
+            && self.open_activity().is_some_and(|it| it.has_own_screen())
     }
 
     /// Whether the map of the course has the page to itself.
@@ -187,7 +189,7 @@ impl Layout {
                 self.open_tab(tab);
             }
             Destination::Find(anomaly) => {
-                WantedAnomaly::of(&self.driver).set(anomaly);
+                self.driver.store().set(WantedAnomaly(Some(anomaly)));
                 self.open_tab(load::FIND);
             }
             Destination::Door if platform::parent().is_some() => self.open_tab(learn::COURSE),
@@ -330,9 +332,13 @@ pub fn use_layout(driver: &Handle, messages: &[String]) -> Layout {
 /// Returns a function that gives the layout of the latest rendering, for callbacks that outlive this one.
 #[hook]
 pub fn use_latest(layout: &Layout) -> Rc<dyn Fn() -> Layout> {
-    let latest = use_mut_ref(|| layout.clone());
-    latest.replace(layout.clone());
-    Rc::new(move || latest.borrow().clone())
+    let latest = use_memo((), |()| Cell::new(None));
+    latest.set(Some(layout.clone()));
+    Rc::new(move || {
+        let layout: Layout = latest.take().expect("each rendering sets it");
+        latest.set(Some(layout.clone()));
+        layout
+    })
 }
 
 /// Reacts to changes of the address.
@@ -362,11 +368,9 @@ fn use_address(layout: &Layout) {
 fn use_present_keys(layout: &Layout) {
     let Layout { presents, drawer, driver, .. } = layout.clone();
     use_effect_with((*presents, *drawer), move |&(is_on, open)| {
-        if platform::is_root_marked("data-projector") != is_on {
-            platform::mark_root("data-projector", is_on);
+        if PresentMode::is_on(&driver) != is_on {
+            PresentMode::set(&driver, is_on);
             drawer.set(None);
-            // At the start of the page, the driver starts later than this effect.
-            wasm_bindgen_futures::spawn_local(async move { driver.redraw() });
         }
         let keys = EventListener::new(&platform::window(), "keydown", move |event| {
             let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };

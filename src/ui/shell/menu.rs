@@ -6,7 +6,7 @@ use super::app::Page;
 use super::languages::LanguageChoice;
 use super::layout::{Layout, Overlay};
 use super::playback::speed;
-use crate::ui::driver::Feature;
+use crate::ui::driver::Service;
 use crate::ui::host::controls::{self, FirstCluster};
 use crate::ui::platform;
 use crate::ui::views::Views;
@@ -42,17 +42,17 @@ pub fn page_menu(page: &Page) -> Html {
     let chip = Callback::from(|_: MouseEvent| popovers::open_by_id("cluster-chip"));
     let has_commands = layout.shows(Panel::Console) && layout.has_side();
     let has_lesson = layout.tab() == Some(LESSONS)
-        && layout.open_feature().is_some_and(|it| it.title().is_some());
+        && layout.open_activity().is_some_and(|it| it.title().is_some());
     html! {
         <>
             if layout.is_task() || has_lesson { { page.fill(Slot::Menu) } }
             if layout.address.embed && !layout.is_task() { { controls::full_screen() } }
-            if layout.address.embed && !has_lesson && !(layout.is_game() && layout.open_feature().is_some()) {
+            if layout.address.embed && !has_lesson && !(layout.is_game() && layout.open_activity().is_some()) {
                 if !layout.is_task() { { controls::start_again(page.driver.on_click(FirstCluster::restore)) } }
                 { controls::new_tab(&platform::query(), "button ghost") }
             }
             if layout.is_task() {
-                if layout.open_feature().is_some() {
+                if layout.open_activity().is_some() {
                     { menu("more-present", text!("Present"), present(layout)) }
                     if layout.shows(Panel::Share) { { menu("share", text!("Share"), layout.opens(Overlay::Share)) } }
                 }

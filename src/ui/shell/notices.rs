@@ -1,17 +1,16 @@
 //! Notices over the page. They take no space in the layout, so nothing moves when they appear or
 //! disappear.
 
-use std::cell::Cell;
 
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
+use yewdux::Store;
 
 use super::app::Page;
 use crate::travel::BranchId;
-use crate::ui::driver::{Access, Feature};
 use crate::ui::history::SnapshotNotice;
 use crate::ui::share::LinkRemark;
 use crate::ui::widgets::fields::edit;
@@ -119,12 +118,9 @@ fn undo(page: &Page) -> Option<Html> {
 
 /// What a button for snapshots in the header has done.
 fn snapshot(page: &Page) -> Option<Html> {
-    let (notice, driver) = (SnapshotNotice::of(&page.driver), page.driver.clone());
-    let (mut words, has_replaced) = notice.0.borrow().clone()?;
-    let close = Callback::from(move |()| {
-        notice.0.take();
-        driver.redraw();
-    });
+    let notice = page.driver.store::<SnapshotNotice>();
+    let (mut words, has_replaced) = (notice.get().words.clone()?, notice.get().has_replaced);
+    let close = notice.set_callback(|()| SnapshotNotice::default());
     let Some(title) = page.driver.ask(PageSession::replaced_title).filter(|_| has_replaced) else {
         return Some(toast("snapshot-notice", words, None, close));
     };
@@ -144,24 +140,16 @@ fn snapshot(page: &Page) -> Option<Html> {
 }
 
 /// Whether the reader has been told that an embed saves nothing.
-struct KnowsUnsaved(Cell<bool>);
-
-impl Feature for KnowsUnsaved {
-    fn new(_: Access) -> Self {
-        Self(Cell::new(false))
-    }
-}
+#[derive(Clone, Default, PartialEq, Store)]
+struct KnowsUnsaved(bool);
 
 /// The notice at the first change of an embedded cluster.
 fn unsaved_embed(page: &Page) -> Option<Html> {
-    let (knows, driver) = (KnowsUnsaved::of(&page.driver), page.driver.clone());
+    let (knows, driver) = (page.driver.store::<KnowsUnsaved>(), &page.driver);
     let is_changed = driver.ask(|session: &PageSession| session.edited_branches().next().is_some());
-    let is_due = is_changed && !knows.0.get() && page.view.live.is_none() && !page.layout.is_task();
+    let is_due = is_changed && !knows.get().0 && page.view.live.is_none() && !page.layout.is_task();
     (is_due && saving::is_embedded()).then_some(())?;
-    let close = Callback::from(move |()| {
-        knows.0.set(true);
-        driver.redraw();
-    });
+    let close = knows.set_callback(|()| KnowsUnsaved(true));
     let mut words = text!("This embedded cluster does not save your changes.").to_owned();
     if page.layout.shows(Panel::Snapshots) {
         words = words + " " + text!("To keep them, take a snapshot under History.");
@@ -170,29 +158,23 @@ fn unsaved_embed(page: &Page) -> Option<Html> {
 }
 
 /// The newest branch that needs no notice any more.
-struct KnownFork(Cell<Option<BranchId>>);
-
-impl Feature for KnownFork {
-    fn new(driver: Access) -> Self {
-        // A branch that the script of the address has started is no change by the user.
-        Self(Cell::new(driver.ask(newest_fork).map(|fork| fork.branch)))
-    }
-}
+#[derive(Clone, Default, PartialEq, Store)]
+struct KnownFork(Option<BranchId>);
 
 /// The notice that a change in the past has started a branch, with the way back.
 fn fork(page: &Page) -> Option<Html> {
-    let known = KnownFork::of(&page.driver);
-    let fork = page.driver.ask(newest_fork).filter(|fork| Some(fork.branch) > known.0.get())?;
+    let fork = page.driver.ask(newest_fork);
+    // A branch that the script of the address has started is no change by the user.
+    page.driver.init_store(|| KnownFork(fork.as_ref().map(|it| it.branch)));
+    let known = page.driver.store::<KnownFork>();
+    let fork = fork.filter(|fork| Some(fork.branch) > known.get().0)?;
     // A replay has its own way back.
     if page.layout.explains() || page.view.replayed_change.is_some() {
-        known.0.set(Some(fork.branch));
+        known.set(KnownFork(Some(fork.branch)));
         return None;
     }
-    let ((parent, from), branch, driver) = (fork.from, fork.branch, page.driver.clone());
-    let close = Callback::from(move |()| {
-        known.0.set(Some(branch));
-        driver.redraw();
-    });
+    let ((parent, from), branch) = (fork.from, fork.branch);
+    let close = known.set_callback(move |()| KnownFork(Some(branch)));
     let (driver, closed) = (page.driver.clone(), close.clone());
     let back = Callback::from(move |_| {
         driver.perform(Action::SwitchBranch(parent));
@@ -208,12 +190,8 @@ fn fork(page: &Page) -> Option<Html> {
 
 /// The remark on the run that the page has opened with.
 fn remark(page: &Page) -> Option<Html> {
-    let (remark, driver) = (LinkRemark::of(&page.driver), page.driver.clone());
-    let words = remark.0.borrow().clone()?;
-    let close = Callback::from(move |()| {
-        remark.0.take();
-        driver.redraw();
-    });
+    let remark = page.driver.store::<LinkRemark>();
+    let (words, close) = (remark.get().0.clone()?, remark.set_callback(|()| LinkRemark(None)));
     Some(toast("link-remark", words, None, close))
 }
 

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::app::Page;
 use super::layout::{Drawer, Layout, Overlay};
 use super::{dialogs, menu};
-use crate::ui::driver::{Driver, Feature, Handle};
+use crate::ui::driver::{Driver, Service, Handle};
 use crate::ui::platform::parts::{Part, part};
 use crate::ui::views::{self, Views};
 use crate::ui::widgets::{self, Draw, PlacePanels, TabPanel};
@@ -115,7 +115,7 @@ pub fn use_parts(driver: &Handle, layout: &Layout, view: &View) {
         panels.into_iter().flatten()
     };
     let handle = driver.clone();
-    use_effect_with(shown, move |_| visible().for_each(|panel| widgets::fetch(panel, &handle)));
+    use_effect_with(shown, move |_| visible().for_each(|panel| handle.fetch(panel)));
     let is_line_idle = visible().all(|panel| panel.get().is_some() || panel.has_failed());
     let patience = match layout.is_task() {
         true => Some(TASK_PATIENCE_MS),
@@ -154,6 +154,6 @@ fn preload(driver: &Handle) {
 /// Fetches a part. After a failure, the user decides when to try again.
 fn fetch_once<T: Copy>(part: &'static Part<T>, driver: &Handle) {
     if !part.has_failed() {
-        widgets::fetch(part, driver);
+        driver.fetch(part);
     }
 }

@@ -158,7 +158,7 @@ fn drawer_pane(page: &Page, drawer: Drawer, has_back: bool) -> Html {
                 </div>
             }
             if drawer != Drawer::Why { { page.fill(Slot::Drawer) } }
-            if drawer == Drawer::Commands { <CommandBar ..page.panel(false) /> }
+            if drawer == Drawer::Commands { <CommandBar ..page.panel(false).props() /> }
             <div class="panel" onclick={reveal_opened}>{ widgets::draw(parts::of_drawer(drawer), &page.panel(false)) }</div>
         </section>
     }

@@ -12,7 +12,7 @@ use super::header::page_menu;
 use crate::base::{Duration, VirtualTime, hundredths};
 use crate::scenario::Line;
 use crate::travel::MarkKind;
-use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::driver::{Routine, Access, Service, Handle};
 use crate::ui::ring::status::status;
 use crate::ui::widgets::fields::{chosen_value, options};
 use crate::ui::widgets::{PAUSE, PLAY, Slot, popovers};
@@ -38,7 +38,7 @@ struct TimeDisplay {
     bar: RefCell<Rc<HistoryBar>>,
 }
 
-impl Feature for TimeDisplay {
+impl Service for TimeDisplay {
     fn new(driver: Access) -> Self {
         Self {
             driver,
@@ -48,6 +48,12 @@ impl Feature for TimeDisplay {
         }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+}
+
+impl Routine for TimeDisplay {
     fn before_view(&self) {
         self.paint(&self.driver.session());
     }
@@ -73,6 +79,10 @@ impl Feature for TimeDisplay {
 }
 
 impl TimeDisplay {
+    fn follow(&self, drawn: &Rc<HistoryBar>) {
+        self.bar.replace(Rc::clone(drawn));
+    }
+
     /// Goes to a position of the slider, from 0 to 1.
     fn scrub(&self, share: f64) {
         let (now, bar) = (self.driver.ask(cursor).now.0, self.bar.borrow().clone());
@@ -161,7 +171,7 @@ fn icon(path: &'static str) -> Html {
 /// `from` is the share of the history at which it begins.
 fn slider(view: &View, driver: &Handle, from: f64, is_enabled: bool) -> Html {
     let display = TimeDisplay::of(driver);
-    display.bar.replace(Rc::clone(&view.history_bar));
+    display.follow(&view.history_bar);
     let oninput = move |event: InputEvent| {
         let input = event.target_unchecked_into::<HtmlInputElement>();
         display.scrub(input.value_as_number() / BAR_STEPS);

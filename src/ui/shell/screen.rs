@@ -10,7 +10,7 @@ use ringscope_page::text;
 /// Keeps the title of the document up to date. The door has that of the site.
 #[hook]
 pub fn use_title(layout: &Layout) {
-    let screen = match layout.open_feature().and_then(|it| it.title()) {
+    let screen = match layout.open_activity().and_then(|it| it.title()) {
         Some(title) => title,
         None if let Some(tab) =
             layout.tab().filter(|it| *it != LESSONS && PLACE.tabs.contains(it)) =>

@@ -1,14 +1,16 @@
 //! The start of the page. Until the run or the lesson of the address is ready, the first text of
 //! `www/entrance` or the opening animation stays.
 
+use crate::ui::widgets::PresentMode;
 use gloo::events::EventListener;
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::activities;
-use super::app::{App, AppProps};
+use super::app::App;
 use super::door::{self, DoorScreen};
 use super::languages::{self, speak};
-use crate::ui::driver::{Feature, Handle, failure};
+use crate::ui::driver::{DriverProvider, Handle, failure};
 use crate::ui::host::controls::FirstCluster;
 use crate::ui::share::InitialRun;
 use crate::ui::widgets::popovers::use_popovers;
@@ -28,7 +30,7 @@ pub fn mount() {
         let explores = door::is_shown() || explores(&platform::fragment());
         let InitialRun { driver, messages } = saving::initial_run(explores).await;
         if Address::of_query(&platform::query()).embed {
-            FirstCluster::of(&driver);
+            FirstCluster::keep(&driver);
         }
         // An entry of the browser's history with a note is that of a lesson from a file.
         if let Some(frame) =
@@ -38,7 +40,7 @@ pub fn mount() {
         }
         follow_links();
         root.set_inner_html("");
-        yew::Renderer::<LocalizedApp>::with_root_and_props(root, AppProps { driver, messages })
+        yew::Renderer::<LocalizedApp>::with_root_and_props(root, LocalizedAppProps { driver, messages })
             .render();
     });
 }
@@ -67,7 +69,7 @@ fn use_door(driver: &Handle) -> bool {
         }
         if is_door {
             driver.detach();
-            platform::mark_root("data-projector", false);
+            PresentMode::set(&driver, false);
         }
         platform::set_root("data-ready", "true");
         let moves = EventListener::new(&platform::window(), "popstate", move |_| {
@@ -79,10 +81,11 @@ fn use_door(driver: &Handle) -> bool {
 }
 
 /// The door or the playground, in the current language.
+#[autoprops]
 #[component]
-fn LocalizedApp(props: &AppProps) -> Html {
+fn LocalizedApp(driver: &Handle, messages: &Vec<String>) -> Html {
     let language = use_state(text::language);
-    let is_door = use_door(&props.driver);
+    let is_door = use_door(driver);
     use_popovers();
     let setter = language.setter();
     let change = use_callback((), move |chosen: &'static Language, ()| {
@@ -95,11 +98,13 @@ fn LocalizedApp(props: &AppProps) -> Html {
     html! {
         <ContextProvider<Callback<&'static Language>> context={change}>
             // A new key replaces all components, which redraws every text.
-            if is_door {
-                <DoorScreen key={*language} playground={props.driver.clone()} />
-            } else {
-                <App key={*language} driver={props.driver.clone()} messages={props.messages.clone()} />
-            }
+            <DriverProvider driver={driver.clone()}>
+                if is_door {
+                    <DoorScreen key={*language} />
+                } else {
+                    <App key={*language} messages={messages.clone()} />
+                }
+            </DriverProvider>
         </ContextProvider<Callback<&'static Language>>>
     }
 }

@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::Views;
 use crate::base::RequestId;
-use crate::ui::driver::Feature;
-use crate::ui::widgets::PanelProps;
+use crate::ui::driver::Service;
+use crate::ui::widgets::PanelContext;
 use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::shell::view::StoryLine;
@@ -16,27 +16,27 @@ use ringscope_page::views::Kind;
 /// The option for all events.
 const ALL: &str = "all";
 
-pub fn head(props: &PanelProps, shown: Kind) -> Html {
+pub fn head(panel: &PanelContext, shown: Kind) -> Html {
     let is_of_requests = matches!(shown, Kind::Request | Kind::Item | Kind::Events);
     html! {
         <div class="time-head">
             <h2 class="aloud">{ text!("View") }</h2>
             <div class="segments" role="group" aria-label={text!("View")}>
-                { choice(props, Kind::Request, "choose-request", shown) }
-                { choice(props, Kind::Item, "choose-item", shown) }
-                { others(props, (!is_of_requests).then_some(shown)) }
+                { choice(panel, Kind::Request, "choose-request", shown) }
+                { choice(panel, Kind::Item, "choose-item", shown) }
+                { others(panel, (!is_of_requests).then_some(shown)) }
             </div>
-            if is_of_requests { { requests(props, shown == Kind::Events) } }
+            if is_of_requests { { requests(panel, shown == Kind::Events) } }
         </div>
     }
 }
 
 /// The list of the other views. It lies unseen over its label, which is only as wide as its text.
-fn others(props: &PanelProps, shown: Option<Kind>) -> Html {
-    let views = Views::of(&props.driver);
+fn others(panel: &PanelContext, shown: Option<Kind>) -> Html {
+    let views = Views::of(&panel.driver);
     let mut listed = Kind::ALL[2..].to_vec();
-    listed.retain(|kind| kind.in_protocol(&props.view.scene) == *kind);
-    let chosen = views.chosen.get();
+    listed.retain(|kind| kind.in_protocol(&panel.view.scene) == *kind);
+    let chosen = views.chosen();
     let onchange = move |event: Event| {
         views.choose(Kind::named(&event.target_unchecked_into::<HtmlSelectElement>().value()));
     };
@@ -60,8 +60,8 @@ fn others(props: &PanelProps, shown: Option<Kind>) -> Html {
 }
 
 /// The button of a view. If the view has nothing to show, the latest request comes into focus.
-fn choice(props: &PanelProps, kind: Kind, id: &'static str, shown: Kind) -> Html {
-    let (view, driver) = (&props.view, props.driver.clone());
+fn choice(panel: &PanelContext, kind: Kind, id: &'static str, shown: Kind) -> Html {
+    let (view, driver) = (&panel.view, panel.driver.clone());
     let latest =
         view.stories.first().filter(|_| kind.is_empty(&view.scene)).map(|story| story.request);
     let onclick = move |_: MouseEvent| {
@@ -74,8 +74,8 @@ fn choice(props: &PanelProps, kind: Kind, id: &'static str, shown: Kind) -> Html
 }
 
 /// The list of recent requests, with an option for all events.
-fn requests(props: &PanelProps, shows_all: bool) -> Html {
-    let (view, driver) = (&props.view, props.driver.clone());
+fn requests(panel: &PanelContext, shows_all: bool) -> Html {
+    let (view, driver) = (&panel.view, panel.driver.clone());
     let onchange = move |event: Event| {
         let value = event.target_unchecked_into::<HtmlSelectElement>().value();
         let request = value.parse().ok().map(RequestId);

@@ -5,17 +5,19 @@ pub mod keys;
 pub mod picture;
 pub mod trace;
 
-use std::cell::Cell;
+
+use std::rc::Rc;
 
 use yew::prelude::*;
 use yew_autoprops::autoprops;
+use yewdux::{Dispatch, Store};
 
-use super::driver::{Access, Feature};
+use super::driver::{Access, Service};
 use super::platform;
 use super::platform::parts::{Part, part};
-use super::widgets::{self, Draw, PanelProps};
+use super::widgets::{use_panel, self, Draw, PanelContext, PanelProps};
 use crate::base::{Date, NodeId, VirtualTime};
-use crate::ui::driver::Handle;
+use crate::ui::driver::{Routine, Handle};
 use picture::figure;
 use ringscope_page::drawing::paths::translate;
 use ringscope_page::session::{PageSession, lines};
@@ -23,7 +25,7 @@ use ringscope_page::shell::view::View;
 use ringscope_page::views::timeline::layout::height_in;
 use ringscope_page::views::{self as pictures, Fitting, Kind};
 
-part!(EVENTS: Draw = |props| html! { <trace::Everything ..props.clone() /> }, in view_events);
+part!(EVENTS: Draw = |panel| html! { <trace::Everything ..panel.props() /> }, in view_events);
 
 macro_rules! parts {
     ($($(#[$doc:meta])* $kind:ident $module:ident in $file:ident: $label:expr,)+) => {
@@ -54,26 +56,40 @@ pub struct Views {
     driver: Access,
     /// The element around the view.
     diagram: NodeRef,
-    /// Until the user, the address or a lesson has chosen a view, it follows what happens.
-    chosen: Cell<Option<Kind>>,
-    /// The cursor in a table's past, with the number of its cluster.
-    instant: Cell<Option<(u64, Date)>>,
+    choice: Dispatch<ViewChoice>,
 }
 
-impl Feature for Views {
-    fn new(driver: Access) -> Self {
-        let chosen = Kind::of_query(&platform::query()).and_then(Result::ok);
-        Self {
-            driver,
-            diagram: NodeRef::default(),
-            chosen: Cell::new(chosen),
-            instant: Cell::new(None),
-        }
+#[derive(Clone, PartialEq)]
+struct ViewChoice {
+    /// Until the user, the address or a lesson has chosen a view, it follows what happens.
+    kind: Option<Kind>,
+    /// The cursor in a table's past, with the number of its cluster.
+    instant: Option<(u64, Date)>,
+}
+
+impl Store for ViewChoice {
+    fn new(_: &yewdux::Context) -> Self {
+        Self { kind: Kind::of_query(&platform::query()).and_then(Result::ok), instant: None }
     }
 
+    fn should_notify(&self, old: &Self) -> bool {
+        self != old
+    }
+}
+
+impl Service for Views {
+    fn new(driver: Access) -> Self {
+        Self { choice: driver.store(), driver, diagram: NodeRef::default() }
+    }
+
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+}
+
+impl Routine for Views {
     fn before_view(&self) {
-        self.driver.session_mut().shows_waiting =
-            self.chosen.get().is_some_and(Kind::shows_waiting);
+        self.driver.session_mut().shows_waiting = self.chosen().is_some_and(Kind::shows_waiting);
     }
 
     fn paint(&self, session: &PageSession) {
@@ -84,58 +100,58 @@ impl Feature for Views {
 impl Views {
     pub fn shown(&self, view: &View) -> Kind {
         // Without a request or an item in focus, their views give way.
-        let chosen = self.chosen.get().filter(|it| !it.is_empty(&view.scene));
+        let chosen = self.chosen().filter(|it| !it.is_empty(&view.scene));
         chosen.unwrap_or_else(|| self.driver.ask(Fitting(&view.scene))).in_protocol(&view.scene)
     }
 
     pub fn chosen(&self) -> Option<Kind> {
-        self.chosen.get()
+        self.choice.get().kind
     }
 
     /// The cursor that the view Table history shares with the tab Backups. None at the present.
     pub fn instant(&self) -> Option<Date> {
-        let (cluster, at) = self.instant.get()?;
+        let (cluster, at) = self.choice.get().instant?;
         (cluster == self.driver.session().cluster()).then_some(at)
     }
 
     pub fn choose_instant(&self, at: Option<Date>) {
-        self.instant.set(at.map(|at| (self.driver.session().cluster(), at)));
-        self.driver.redraw();
+        let instant = at.map(|at| (self.driver.session().cluster(), at));
+        self.choice.reduce_mut(|it| it.instant = instant);
     }
 
     /// Shows a view. With none, the view follows what happens again.
     pub fn choose(&self, kind: Option<Kind>) {
-        self.chosen.set(kind);
-        self.driver.redraw();
+        self.choice.reduce_mut(|it| it.kind = kind);
     }
 }
 
 /// `on_node` is the click handler of nodes.
-pub fn timeline(props: &PanelProps, on_node: &Callback<NodeId>) -> Html {
-    let shown = Views::of(&props.driver).shown(&props.view);
-    html! { <>{ choice::head(props, shown) }{ body(props, shown, on_node) }</> }
+pub fn timeline(panel: &PanelContext, on_node: &Callback<NodeId>) -> Html {
+    let shown = Views::of(&panel.driver).shown(&panel.view);
+    html! { <>{ choice::head(panel, shown) }{ body(panel, shown, on_node) }</> }
 }
 
 /// A view without the choice of others, on the screen of a lesson or a challenge. It fetches its own code.
 #[autoprops]
 #[component]
 pub fn Alone(kind: &Kind, panel: &PanelProps, #[prop_or_default] class: &Classes) -> Html {
+    let panel = &use_panel(panel);
     let (kind, driver) = (kind.in_protocol(&panel.view.scene), panel.driver.clone());
     use_effect_with(kind, move |kind| {
-        part_of(*kind).into_iter().for_each(|part| widgets::fetch(part, &driver));
+        part_of(*kind).into_iter().for_each(|part| driver.fetch(part));
     });
     html! { <div class={classes!("time-pane", class.clone())}>{ body(panel, kind, &Callback::noop()) }</div> }
 }
 
 /// A view without the choice of others.
-pub fn body(props: &PanelProps, kind: Kind, on_node: &Callback<NodeId>) -> Html {
-    let view = &props.view;
+pub fn body(panel: &PanelContext, kind: Kind, on_node: &Callback<NodeId>) -> Html {
+    let view = &panel.view;
     html! {
-        <div class="time-body" ref={Views::of(&props.driver).diagram.clone()}>
+        <div class="time-body" ref={Views::of(&panel.driver).diagram.clone()}>
             if let Some(part) = part_of(kind.in_protocol(&view.scene)) {
-                { widgets::draw(part, props) }
+                { widgets::draw(part, panel) }
             } else {
-                { picture::request(props, on_node) }
+                { picture::request(panel, on_node) }
             }
         </div>
     }

@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use super::Views;
 use crate::base::{NodeId, Result, tenths};
-use crate::ui::driver::{Driver, Feature, Handle};
+use crate::ui::driver::{use_driver, Driver, Service, Handle};
 use crate::ui::live;
 use crate::ui::platform::parts::{Later, part};
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{PanelContext, PanelProps};
 use crate::ui::widgets::drawing::{element, facts, save_button, tool};
 use crate::ui::widgets::fields::toggle;
 use crate::ui::widgets::hooks::{use_flag, use_message, use_size};
@@ -18,7 +18,7 @@ use ringscope_page::drawing::picture::{Picture, Slider, Spot, Subject};
 use ringscope_page::drawing::svg;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::selection::Selection;
-use ringscope_page::session::{Action, Question};
+use ringscope_page::session::{PageSession, Action, Question};
 use ringscope_page::text;
 use ringscope_page::views::offer::Offer;
 use ringscope_page::views::whole::Whole;
@@ -33,16 +33,16 @@ const TABLE: &str = "M3 4h14v12H3zM3 8h14M3 12h14M8 4v12";
 // Offers need the parser, which most pictures do not.
 part!(TAKE_OFFER: fn(Handle, Offer) -> Later<Result<()>> = |driver, offer| Box::pin(take(driver, offer)), in history);
 
-pub fn figure(panel: &PanelProps, kind: Kind, draw: Draw) -> Html {
+pub fn figure(panel: &PanelContext, kind: Kind, draw: Draw) -> Html {
     // Another view, or another cluster, begins without the state of this one.
     let key = format!("{}{}", kind.name(), panel.view.scene.cluster);
     let controls = (kind != Kind::Item).then_some(Controls { slider, offer });
-    html! { <Figure {key} panel={panel.clone()} {kind} {draw} {controls} /> }
+    html! { <Figure {key} panel={panel.props()} {kind} {draw} {controls} /> }
 }
 
-pub fn request(panel: &PanelProps, on_node: &Callback<NodeId>) -> Html {
+pub fn request(panel: &PanelContext, on_node: &Callback<NodeId>) -> Html {
     let draw: Draw = timeline::draw;
-    html! { <Figure panel={panel.clone()} kind={Kind::Request} {draw} on_node={on_node.clone()} /> }
+    html! { <Figure panel={panel.props()} kind={Kind::Request} {draw} on_node={on_node.clone()} /> }
 }
 
 type Problem = UseStateHandle<Option<String>>;
@@ -75,7 +75,7 @@ impl PartialEq for FigureProps {
 
 #[component]
 fn Figure(props: &FigureProps) -> Html {
-    let (PanelProps { driver, .. }, kind, room) = (&props.panel, props.kind, use_node_ref());
+    let (driver, kind, room) = (&use_driver(), props.kind, use_node_ref());
     let (shows_facts, is_busy, problem) = (use_flag(false), use_flag(false), use_message());
     let views = Views::of(driver);
     let measured = use_size(&room);
@@ -166,7 +166,7 @@ fn spot(
             Subject::Item(key) => {
                 // The view stays, although another one may fit the item.
                 let views = Views::of(driver);
-                views.chosen.set(Some(views.shown(&driver.view())));
+                views.choose(Some(views.shown(&driver.view())));
                 driver.perform(Action::Focus(key));
             }
         })
@@ -231,14 +231,11 @@ pub async fn take_offer(driver: Handle, offer: Offer) -> Result<()> {
 
 async fn take(driver: Handle, offer: Offer) -> Result<()> {
     Driver::fetch_code(&Code::missing(offer.commands.iter().map(String::as_str))).await;
-    let views = Views::of(&driver);
-    if views.driver.session().history().is_live() {
+    if driver.ask(|session: &PageSession| session.history().is_live()) {
         for command in &offer.commands {
             live::send(command).await?;
         }
         return Ok(());
     }
-    let result = offer.take(&mut views.driver.session_mut());
-    views.driver.after_command();
-    result
+    driver.run_batch(|session| offer.take(session))
 }

@@ -10,7 +10,7 @@ use crate::ui::widgets::Draw;
 use ringscope_page::session::Question;
 use ringscope_page::text;
 
-part!(pub PANEL: Draw = |props| html! { <panel::WhyPanel ..props.clone() /> }, in why);
+part!(pub PANEL: Draw = |panel| html! { <panel::WhyPanel ..panel.props() /> }, in why);
 
 pub fn button(id: &'static str, question: Question, driver: &Handle) -> Html {
     let onclick = driver.on_click(move |driver| driver.ask_why(question));

@@ -4,39 +4,53 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yewdux::{Dispatch, Store};
 
-use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::driver::{Routine, Access, Service, Handle};
 use crate::ui::widgets::hooks::reveal;
-use crate::ui::widgets::{PanelProps, tone_class};
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps, tone_class};
 use crate::ui::{lessons, platform};
 use ringscope_page::address::Activity;
 use ringscope_page::session::PageSession;
 use ringscope_page::text;
-use ringscope_page::why::{RowView, StepView, Why};
+use ringscope_page::why::{WhyView, RowView, StepView, Why};
 
 /// The work on replays between two frames, in milliseconds.
 const SLICE_MS: f64 = 8.0;
 
+#[derive(Clone, Default, PartialEq, Store)]
+struct Explanation {
+    is_open: bool,
+    view: WhyView,
+}
+
+/// Owns the replays.
 struct Explainer {
     driver: Access,
     why: RefCell<Why>,
-    is_open: Cell<bool>,
+    shown: Dispatch<Explanation>,
     is_replaying: Cell<bool>,
 }
 
-impl Feature for Explainer {
+impl Service for Explainer {
     fn new(driver: Access) -> Self {
         Self {
+            shown: driver.store(),
             driver,
             why: RefCell::default(),
-            is_open: Cell::new(false),
             is_replaying: Cell::new(false),
         }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+}
+
+impl Routine for Explainer {
     fn before_view(&self) {
-        if self.is_open.get() {
-            self.why.borrow_mut().follow(&mut self.driver.session_mut());
+        if self.shown.get().is_open {
+            self.change(|why, session| _ = why.follow(session));
         }
     }
 }
@@ -44,7 +58,12 @@ impl Feature for Explainer {
 impl Explainer {
     fn change(&self, change: impl FnOnce(&mut Why, &mut PageSession)) {
         change(&mut self.why.borrow_mut(), &mut self.driver.session_mut());
-        self.driver.redraw();
+        self.show();
+    }
+
+    fn show(&self) {
+        let view = self.why.borrow().view(&self.driver.session());
+        self.shown.reduce_mut(|it| it.view = view);
     }
 
     /// Runs the replays in slices, until each row has its outcome.
@@ -61,7 +80,7 @@ impl Explainer {
                 }
                 self.is_replaying.set(progress.is_some());
                 if progress == Some(true) {
-                    self.driver.redraw();
+                    self.show();
                 }
             }
         });
@@ -76,16 +95,16 @@ fn on<E: 'static>(
 }
 
 #[component]
-pub fn WhyPanel(PanelProps { driver, .. }: &PanelProps) -> Html {
+pub fn WhyPanel(props: &PanelProps) -> Html {
+    let PanelContext { driver, .. } = &use_panel(props);
     let explainer = Explainer::of(driver);
-    let view = explainer.why.borrow().view(&explainer.driver.session());
+    let view = &driver.get::<Explanation>().view;
     use_effect_with(driver.clone(), |driver| {
         let explainer = Explainer::of(driver);
-        explainer.is_open.set(true);
-        explainer.driver.redraw();
+        explainer.shown.reduce_mut(|it| it.is_open = true);
         platform::focus_in_place_when_drawn("why-question");
         move || {
-            explainer.is_open.set(false);
+            explainer.shown.reduce_mut(|it| it.is_open = false);
             explainer.change(Why::close);
             if platform::is_nothing_focused() {
                 platform::focus_in_place("why");

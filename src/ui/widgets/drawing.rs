@@ -6,7 +6,7 @@ use yew_autoprops::autoprops;
 
 use super::hooks::use_size;
 use crate::base::{Result, tenths};
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use ringscope_page::drawing::element::Element;
@@ -101,8 +101,8 @@ pub fn Chart(
     name: &'static str,
     /// Draws the chart in a width.
     draw: &Callback<f64, Picture>,
-    driver: &Handle,
 ) -> Html {
+    let driver = &use_driver();
     let room = use_node_ref();
     let width = f64::from(use_size(&room)[0].max(200));
     let (picture, draw) = (draw.emit(width), draw.clone());

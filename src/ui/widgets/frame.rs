@@ -5,7 +5,7 @@ use gloo::file::File;
 use yew::prelude::*;
 
 use super::fields::chosen_files;
-use super::{Draw, Fill, PanelProps, Slot};
+use super::{Draw, Fill, PanelContext, Slot};
 use crate::base::Result;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
@@ -38,8 +38,8 @@ impl Frame {
     }
 
     /// Draws nothing until the code has loaded.
-    pub fn fill(&self, slot: Slot, props: &PanelProps) -> Html {
-        self.slots.get().map(|fill| fill(slot, props)).unwrap_or_default()
+    pub fn fill(&self, slot: Slot, panel: &PanelContext) -> Html {
+        self.slots.get().map(|fill| fill(slot, panel)).unwrap_or_default()
     }
 
     /// Returns what the address names.

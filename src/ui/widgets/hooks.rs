@@ -1,9 +1,14 @@
 //! Common component state. Each hook is compiled once. A direct call of `use_state` would be
 //! compiled again for every closure that gives an initial value.
 
+use crate::ui::driver::{use_driver, Fetches};
+use crate::ui::platform::parts::Part;
+use std::cell::Cell;
+
 use gloo::events::EventListener;
 use web_sys::Element;
 use yew::prelude::*;
+use yewdux::use_store_value;
 
 use crate::ui::platform;
 use crate::ui::platform::on_resize;
@@ -24,6 +29,32 @@ pub fn use_message() -> UseStateHandle<Option<String>> {
 #[hook]
 pub fn use_flag(initial: bool) -> UseStateHandle<bool> {
     use_state(|| initial)
+}
+
+/// Returns the value of a part, and fetches its code when it becomes wanted.
+#[hook]
+pub fn use_part<T: Copy + 'static>(part: &'static Part<T>, is_wanted: bool) -> Option<T> {
+    let driver = use_driver();
+    use_store_value::<Fetches>();
+    use_effect_with(is_wanted, move |&is_wanted| {
+        if is_wanted {
+            driver.fetch(part);
+        }
+    });
+    part.get()
+}
+
+/// Returns a value that each rendering derives from that of the last one, such as a cache.
+#[hook]
+pub fn use_carried<T, F>(derive: F) -> T
+where
+    T: Clone + 'static,
+    F: FnOnce(Option<T>) -> T,
+{
+    let last = use_memo((), |()| Cell::new(None));
+    let value = derive(last.take());
+    last.set(Some(value.clone()));
+    value
 }
 
 /// Calls back at each event of the window with this name, while the component exists. The callback

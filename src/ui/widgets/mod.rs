@@ -13,13 +13,15 @@ pub mod manual;
 pub mod overlap;
 mod panel;
 pub mod popovers;
+mod present_mode;
 pub mod rate_slider;
 pub mod result_strip;
 pub mod roving;
 pub mod stars;
 pub mod terms;
 
-pub use panel::{Draw, Fill, PanelProps, PlacePanels, Slot, TabPanel, draw, fetch, missing};
+pub use panel::{Draw, Fill, PanelContext, PanelProps, PlacePanels, Slot, TabPanel, draw, missing, use_panel};
+pub use present_mode::PresentMode;
 pub use ringscope_page::story::tone_class;
 
 use yew::prelude::*;

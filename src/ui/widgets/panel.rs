@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::platform::parts::Part;
 use ringscope_page::address::Tab;
 use ringscope_page::shell::view::View;
@@ -14,13 +14,31 @@ use ringscope_page::text;
 #[derive(Clone, Properties, PartialEq)]
 pub struct PanelProps {
     pub view: Rc<View>,
-    pub driver: Handle,
     /// Whether the panel is hidden, and need not compute its contents.
     #[prop_or_default]
     pub is_hidden: bool,
 }
 
-pub type Draw = fn(&PanelProps) -> Html;
+/// The same with the driver, for functions that draw, since they cannot use hooks.
+#[derive(Clone)]
+pub struct PanelContext {
+    pub view: Rc<View>,
+    pub driver: Handle,
+    pub is_hidden: bool,
+}
+
+impl PanelContext {
+    pub fn props(&self) -> PanelProps {
+        PanelProps { view: Rc::clone(&self.view), is_hidden: self.is_hidden }
+    }
+}
+
+#[hook]
+pub fn use_panel(props: &PanelProps) -> PanelContext {
+    PanelContext { view: Rc::clone(&props.view), driver: use_driver(), is_hidden: props.is_hidden }
+}
+
+pub type Draw = fn(&PanelContext) -> Html;
 
 /// A place outside its panel that an activity fills.
 pub enum Slot {
@@ -38,7 +56,7 @@ pub enum Slot {
 }
 
 /// Fills a slot.
-pub type Fill = fn(Slot, &PanelProps) -> Html;
+pub type Fill = fn(Slot, &PanelContext) -> Html;
 
 /// The browser half of a place.
 pub struct PlacePanels {
@@ -66,29 +84,12 @@ impl TabPanel {
     }
 }
 
-/// Fetches the code of a part, and redraws the page with the result.
-pub fn fetch<T: Copy>(part: &'static Part<T>, driver: &Handle) {
-    if part.get().is_some() {
-        return;
-    }
-    if part.has_failed() {
-        part.forget_failure();
-        driver.redraw();
-    }
-    let driver = driver.clone();
-    wasm_bindgen_futures::spawn_local(async move {
-        // The part keeps a failure, and `draw` shows it.
-        let _ = part.load().await;
-        driver.redraw();
-    });
-}
-
 /// Draws a panel, or a message while its code is missing.
-pub fn draw(part: &'static Part<Draw>, props: &PanelProps) -> Html {
+pub fn draw(part: &'static Part<Draw>, panel: &PanelContext) -> Html {
     match part.get() {
-        Some(draw) => draw(props),
-        None if props.is_hidden => Html::default(),
-        None => missing(part, &props.driver),
+        Some(draw) => draw(panel),
+        None if panel.is_hidden => Html::default(),
+        None => missing(part, &panel.driver),
     }
 }
 
@@ -103,7 +104,7 @@ pub fn missing<T: Copy>(part: &'static Part<T>, driver: &Handle) -> Html {
                 { text!("This part of the page could not be loaded. Check the connection and try again. \
                          If that does not help, reload the page.") }
             </p>
-            <button type="button" onclick={driver.on_click(move |driver| fetch(part, driver))}>{ text!("Try again") }</button>
+            <button type="button" onclick={driver.on_click(move |driver| driver.fetch(part))}>{ text!("Try again") }</button>
         </div>
     }
 }

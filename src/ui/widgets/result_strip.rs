@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use super::PanelProps;
+use super::PanelContext;
 use ringscope_page::address::Place;
 use ringscope_page::session::transcript::{Entry, Outcome};
 use ringscope_page::story::{Status, Tone, tone_class};
@@ -23,17 +23,17 @@ pub fn strip(status: &Status, json: Option<String>, button: Html) -> Html {
 
 /// Returns the outcome of the place's last command, if the command sent no request and is the
 /// latest one.
-pub fn command_status(props: &PanelProps, place: Place) -> Option<Status> {
-    let number = props.driver.begun_in(place)?;
+pub fn command_status(panel: &PanelContext, place: Place) -> Option<Status> {
+    let number = panel.driver.begun_in(place)?;
     let mut commands =
-        props.view.transcript.iter().filter(|it| !matches!(it.outcome, Outcome::Happened(..)));
+        panel.view.transcript.iter().filter(|it| !matches!(it.outcome, Outcome::Happened(..)));
     let Entry { outcome, request, .. } = commands.next().filter(|entry| entry.number == number)?;
     match outcome {
         Outcome::Failed(why) if request.is_none() => {
             Some(Status::new(Tone::Bad, text!("Failed:"), why.clone()))
         }
         Outcome::Done(_) if request.is_none() && place == data::PLACE => {
-            let status = props.view.headline.status.clone();
+            let status = panel.view.headline.status.clone();
             Some(Status { title: status.title + ".", ..status })
         }
         _ => None,

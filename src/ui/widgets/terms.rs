@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yewdux::Store;
 
 use crate::ui::driver::Handle;
 use crate::ui::platform;
@@ -17,29 +18,40 @@ part!(
     in inspector
 );
 
-thread_local! {
-    /// The language that was asked for last, and its glossary once that has arrived.
-    static GLOSSARY: RefCell<(&'static str, Rc<Glossary>)> = RefCell::default();
+/// The language that was asked for last, and its glossary once that has arrived.
+#[derive(Default)]
+pub struct Meanings {
+    language: &'static str,
+    glossary: Rc<Glossary>,
 }
 
-/// Returns the glossary of the page's language. It is empty until it has been fetched; then the page is
-/// drawn again.
+impl Store for Meanings {
+    fn new(_: &yewdux::Context) -> Self {
+        Self::default()
+    }
+
+    fn should_notify(&self, _: &Self) -> bool {
+        !self.glossary.0.is_empty()
+    }
+}
+
+/// Returns the glossary of the page's language. It is empty until it has been fetched.
 pub fn glossary(driver: &Handle) -> Rc<Glossary> {
-    let (language, driver) = (text::language(), driver.clone());
-    if GLOSSARY.with_borrow(|it| it.0 != language) {
-        GLOSSARY.set((language, Rc::default()));
+    let (language, store) = (text::language(), driver.store::<Meanings>());
+    if store.get().language != language {
+        store.set(Meanings { language, glossary: Rc::default() });
+        let store = store.clone();
         wasm_bindgen_futures::spawn_local(async move {
             let code = if language == text::language::PSEUDO { "en" } else { language };
             // Without the file, terms are ordinary words.
             if let Ok(file) = platform::fetch_text(&format!("text/glossary-{code}.txt")).await
                 && language == text::language()
             {
-                GLOSSARY.set((language, Rc::new(Glossary::read(&file))));
-                driver.redraw();
+                store.set(Meanings { language, glossary: Rc::new(Glossary::read(&file)) });
             }
         });
     }
-    GLOSSARY.with_borrow(|it| Rc::clone(&it.1))
+    Rc::clone(&store.get().glossary)
 }
 
 /// Marks each term where it first appears in some texts, such as those of a step.

@@ -27,7 +27,7 @@ pub enum Role {
     Finale,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Results {
     pub level: Rc<Level>,
     pub code: String,

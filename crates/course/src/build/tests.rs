@@ -15,7 +15,7 @@ use crate::homework::{Assignment, Gradebook, Point, Student, Submission, Task, p
 use ringscope_engine::base::{Digest, NodeId};
 use ringscope_judge::program::{Action, Call, Input, Insight, Turn};
 use ringscope_judge::{self as judge, Interpreter, LevelFile, Report, Search, Verdict};
-use ringscope_page::storage::{MemoryTexts, TextStorage};
+use ringscope_page::storage::{SharedStorage, MemoryTexts, TextStorage};
 use ringscope_page::story::Tone;
 
 const DISK: &str = include_str!("../../../../lessons/levels/build-disk.md");
@@ -253,7 +253,7 @@ fn homework_shows_no_solution_of_an_earlier_task_and_long_code_keeps_its_point()
             (assignment().into(), Default::default()),
             work,
             None,
-            Some(Box::<MemoryTexts>::default()),
+            Some(SharedStorage::new(MemoryTexts::default())),
         )
     };
     let mut ada = student(Submission::new("", "Ada"));

@@ -33,6 +33,7 @@ use ringscope_page::storage::TextStorage;
 const MOST_ITEMS: usize = 3;
 
 /// The open challenge, of either kind.
+#[derive(Clone)]
 pub enum Playing {
     Game(Box<Play>),
     Puzzle(Box<Solving>),

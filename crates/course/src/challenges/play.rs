@@ -26,6 +26,7 @@ pub enum Source {
     Adversary,
 }
 
+#[derive(Clone)]
 pub struct Play {
     /// The cluster without a fix.
     pub arena: Arena,

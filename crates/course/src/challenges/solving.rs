@@ -18,6 +18,7 @@ pub(super) fn linked(task: usize, moves: &str) -> String {
     ["", SECOND][task].to_owned() + moves
 }
 
+#[derive(Clone)]
 pub struct Solving {
     pub puzzle: Rc<Puzzle>,
     /// The place of the open task.

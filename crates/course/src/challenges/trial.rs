@@ -10,6 +10,7 @@ use ringscope_page::session::Board;
 use ringscope_page::text;
 use ringscope_page::text::counts::{grouped, span};
 
+#[derive(Clone)]
 pub struct Trial {
     pub remedy: Remedy,
     pub(super) arena: Arena,

@@ -10,7 +10,7 @@ use ringscope_judge::{self as judge, Job, LevelFile, Verdict};
 use ringscope_page::text;
 
 /// Why each program has not passed. Many students hand in the same one.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Attacks(BTreeMap<[u8; 16], Option<String>>);
 
 /// A job whose verdict a submission still needs.

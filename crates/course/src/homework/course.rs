@@ -9,6 +9,8 @@
 //!
 //! So a commit without an error means "sent", and never "stored".
 
+use std::rc::Rc;
+
 use super::Submission;
 use ringscope_engine::base::Result;
 
@@ -21,8 +23,9 @@ const SCORE: &str = "cmi.core.score.raw";
 const WORK: &str = "cmi.suspend_data";
 
 /// Calls a function of the API, and returns its result as a text.
-pub type Api = Box<dyn Fn(&str, &[&str]) -> String>;
+pub type Api = Rc<dyn Fn(&str, &[&str]) -> String>;
 
+#[derive(Clone)]
 pub struct CourseSystem {
     api: Api,
     /// Tells this attempt from the student's other ones.

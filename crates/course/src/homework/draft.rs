@@ -3,6 +3,7 @@
 //! The browser stores it, because a phone may reload the page while the student works on paper. It is no
 //! part of the submission, so neither a lecturer nor a course system gets it.
 
+use ringscope_page::storage::TextStorage;
 use super::{Student, Turn};
 use crate::practice::{Attempt, Part, Reply};
 

@@ -18,6 +18,7 @@ use ringscope_page::text;
 /// The number of wrong answers that are listed, and of mistakes.
 const LISTED: usize = 10;
 
+#[derive(Clone)]
 pub struct Gradebook {
     pub assignment: Assignment,
     /// In the order of the students' names.
@@ -32,20 +33,21 @@ pub struct Gradebook {
 }
 
 /// A file that could not be graded.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
     pub file: String,
     pub why: String,
 }
 
 /// An answer, with the numbers of its task and question.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Given {
     task: usize,
     question: usize,
     answer: String,
 }
 
+#[derive(Clone)]
 pub struct Row {
     /// The name that the course system gives, or else the typed one.
     pub student: String,

@@ -42,6 +42,7 @@ pub fn score(marks: &Marks) -> usize {
 }
 
 /// Remembers its marks, since many students give the same answers and runs.
+#[derive(Clone)]
 pub struct Grader {
     known: BTreeMap<[u8; 16], Mark>,
     /// The latest variant of each task, by the task's name.

@@ -11,9 +11,10 @@ use crate::lessons::TaskId;
 use crate::practice::Attempt;
 use ringscope_engine::base::{Error, Result};
 use ringscope_judge::LevelFile;
-use ringscope_page::storage::TextStorage;
+use ringscope_page::storage::{SharedStorage, TextStorage};
 use ringscope_page::text;
 
+#[derive(Clone)]
 pub struct Student {
     pub assignment: Rc<Assignment>,
     /// The assignment's name in the storage.
@@ -22,7 +23,7 @@ pub struct Student {
     pub tasks: Vec<MarkedTask>,
     pub course: Option<CourseSystem>,
     /// None if the browser denies it.
-    pub(super) storage: Option<Box<dyn TextStorage>>,
+    pub(super) storage: Option<SharedStorage>,
     pub(super) grader: Grader,
     /// The drafts of this visit, by their task.
     pub(super) begun: BTreeMap<usize, Attempt>,
@@ -30,6 +31,7 @@ pub struct Student {
     pub(super) draw_elsewhere: Option<u32>,
 }
 
+#[derive(Clone)]
 pub struct MarkedTask {
     pub title: String,
     pub marks: Marks,
@@ -53,7 +55,7 @@ impl Student {
         (assignment, id): (Rc<Assignment>, TaskId),
         mut submission: Submission,
         course: Option<CourseSystem>,
-        storage: Option<Box<dyn TextStorage>>,
+        storage: Option<SharedStorage>,
     ) -> Self {
         let (grader, (tasks, begun)) = (Grader::new(&assignment), Default::default());
         let draw_elsewhere = submission.draw.take();

@@ -111,6 +111,7 @@ pub(super) enum Checked {
 }
 
 /// Remembers the exercises that it has read, since students share the lines of a pool.
+#[derive(Clone)]
 pub(super) struct Examiner {
     exercises: BTreeMap<String, Rc<Exercise>>,
     tries: usize,

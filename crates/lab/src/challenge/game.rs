@@ -8,6 +8,7 @@ use crate::adversary::{Attack, Hop, Move, Point, Run, Target};
 use ringscope_engine::base::{MessageId, VirtualTime};
 use ringscope_engine::sim::World;
 
+#[derive(Clone)]
 pub struct Game {
     pub arena: Arena,
     run: Run,
@@ -20,6 +21,7 @@ pub struct Game {
 }
 
 /// What is new in a turn.
+#[derive(Clone)]
 pub struct Turn {
     pub at: VirtualTime,
     /// The places of the steps that clients have begun.

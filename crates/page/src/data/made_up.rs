@@ -24,7 +24,7 @@ const USUAL_VALUES: u32 = 20;
 const TIMES: &str = "time timestamp date at sent created updated posted ts zeit datum";
 
 /// The texts of the fields.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct MadeUp {
     pub count: String,
     pub seed: String,
@@ -32,6 +32,7 @@ pub struct MadeUp {
     pub error: Option<String>,
 }
 
+#[derive(Clone)]
 pub struct Row {
     pub name: String,
     /// One of [`KINDS`].

@@ -29,6 +29,7 @@ const UPDATE_MS: f64 = 150.0;
 const SEEK_MS: f64 = 50.0;
 const LONGEST_MS: f64 = 300_000.0;
 
+#[derive(Clone)]
 pub struct Player {
     pub figure: Figure,
     /// The settings as the reader has chosen them, also where they exceed each other.

@@ -14,7 +14,7 @@ use crate::ui::driver::Handle;
 use crate::ui::widgets::fields::{chosen, options, typed};
 use crate::ui::widgets::hooks::use_text;
 use crate::ui::widgets::links::letters;
-use crate::ui::widgets::{PanelProps, with_nodes};
+use crate::ui::widgets::{use_panel, PanelProps, with_nodes};
 use network::{LinkForm, RegionForm, SplitForm};
 use node::NodeForm;
 use request::RequestForm;
@@ -26,21 +26,22 @@ use ringscope_page::text::number;
 
 #[component]
 pub fn FaultsPanel(props: &PanelProps) -> Html {
+    let panel = &use_panel(props);
     let after = use_text("");
     let span = after.clone();
-    let act = props.driver.on(move |driver, line: Result<Line>| {
+    let act = panel.driver.on(move |driver, line: Result<Line>| {
         match line.and_then(|line| scheduled(line, &span)) {
             Ok(line) => driver.begin(&line),
             Err(error) => driver.refuse_field(&error),
         }
     });
-    let view = &props.view;
+    let view = &panel.view;
     let (nodes, names) = (view.scene.seats(), &view.scene.names);
     let _names = names.apply();
     let regions: Vec<_> = view.scene.trouble.regions.iter().map(|(region, _)| *region).collect();
     html! {
         <>
-            if !props.is_hidden { { in_force(view, &props.driver) } }
+            if !panel.is_hidden { { in_force(view, &panel.driver) } }
             <NodeForm {nodes} names={names.clone()} act={act.clone()} />
             <SplitForm {nodes} names={names.clone()} act={act.clone()} />
             <LinkForm {nodes} names={names.clone()} act={act.clone()} />

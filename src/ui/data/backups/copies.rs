@@ -9,7 +9,7 @@ use super::{Restore, problem};
 use crate::backup::Backup;
 use crate::data::TableSchema;
 use crate::scenario::Line;
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver};
 use crate::ui::widgets::fields::{attempt, attempt_then, typed};
 use crate::ui::widgets::hooks::{reveal, use_message, use_text};
 use ringscope_page::data::backups::{all_backups, backup_count};
@@ -21,7 +21,8 @@ use ringscope_page::text::counts::{self, grouped};
 /// Backs up the current items of a table.
 #[autoprops]
 #[component]
-pub fn BackUp(driver: &Handle, schema: &TableSchema) -> Html {
+pub fn BackUp(schema: &TableSchema) -> Html {
+    let driver = &use_driver();
     let name = use_text("");
     let error = use_message();
     let count = driver.ask(backup_count);
@@ -55,7 +56,8 @@ pub fn BackUp(driver: &Handle, schema: &TableSchema) -> Html {
 /// Lists all backups, newest first, including those of deleted tables.
 #[autoprops]
 #[component]
-pub fn Copies(view: &Rc<View>, driver: &Handle, restored: &Callback<String>) -> Html {
+pub fn Copies(view: &Rc<View>, restored: &Callback<String>) -> Html {
+    let driver = &use_driver();
     let error = use_message();
     let backups = driver.ask(all_backups);
     if backups.is_empty() {
@@ -91,7 +93,7 @@ pub fn Copies(view: &Rc<View>, driver: &Handle, restored: &Callback<String>) -> 
                 if content.is_some() {
                     <details>
                         <summary>{ text!("Restore or delete") }</summary>
-                        <Restore id={id.to_string()} driver={driver.clone()} source={id.to_string()}
+                        <Restore id={id.to_string()} source={id.to_string()}
                             proposed={free_name(schema.name.as_str(), is_taken)}
                             restored={restored.clone()} />
                         <div class="buttons"><button type="button" class="danger" onclick={attempt(driver, Ok(drop), &error)}>{ text!("Delete") }</button></div>

@@ -1,6 +1,5 @@
 //! Point-in-time recovery: shows a table as of an earlier time, before anything is restored.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -11,11 +10,11 @@ use crate::base::{Date, Duration};
 use crate::data::TableSchema;
 use crate::sim::TableHistory;
 use crate::travel::{BranchId, Moment};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::platform;
 use crate::ui::views::Views;
 use crate::ui::widgets::fields::attempt;
-use crate::ui::widgets::hooks::use_message;
+use crate::ui::widgets::hooks::{use_carried, use_message};
 use ringscope_page::data::backups::PastOf;
 use ringscope_page::data::items::cluster_date;
 use ringscope_page::data::recovery::{Fate, Preview, Row, free_name};
@@ -32,7 +31,6 @@ const READ_EVERY_MS: f64 = 300.0;
 #[derive(Properties, PartialEq)]
 pub struct InstantProps {
     pub view: Rc<View>,
-    pub driver: Handle,
     pub schema: TableSchema,
     pub restored: Callback<String>,
 }
@@ -42,15 +40,15 @@ struct CachedPast {
     schema: TableSchema,
     position: (BranchId, Moment),
     at_ms: f64,
-    past: Rc<TableHistory>,
+    past: TableHistory,
 }
 
 impl CachedPast {
-    fn is_fresh(&self, props: &InstantProps) -> bool {
+    fn is_fresh(&self, props: &InstantProps, driver: &Handle) -> bool {
         let is_young = || platform::clock_ms() - self.at_ms < READ_EVERY_MS;
         // A moving view is drawn again soon, so slightly old data is good enough.
         self.schema == props.schema
-            && (self.position == props.driver.ask(position) || (props.view.moves && is_young()))
+            && (self.position == driver.ask(position) || (props.view.moves && is_young()))
     }
 }
 
@@ -58,28 +56,23 @@ fn position(session: &PageSession) -> (BranchId, Moment) {
     (session.history().branch().id, session.history().moment())
 }
 
-fn read(last: &RefCell<Option<CachedPast>>, props: &InstantProps) -> Option<Rc<TableHistory>> {
-    let mut last = last.borrow_mut();
-    if let Some(last) = last.as_ref().filter(|last| last.is_fresh(props)) {
-        return Some(Rc::clone(&last.past));
-    }
-    let past = Rc::new(props.driver.ask(PastOf(&props.schema))?);
-    let (schema, position) = (props.schema.clone(), props.driver.ask(position));
-    *last =
-        Some(CachedPast { schema, position, at_ms: platform::clock_ms(), past: Rc::clone(&past) });
-    Some(past)
+fn read(schema: &TableSchema, driver: &Handle) -> Option<Rc<CachedPast>> {
+    let (past, position) = (driver.ask(PastOf(schema))?, driver.ask(position));
+    Some(Rc::new(CachedPast { schema: schema.clone(), position, at_ms: platform::clock_ms(), past }))
 }
 
 #[component]
 pub fn Instant(props: &InstantProps) -> Html {
-    let InstantProps { view, driver, schema, restored } = props;
+    let (InstantProps { view, schema, restored }, driver) = (props, &use_driver());
     let views = Views::of(driver);
-    let last = use_mut_ref(|| None::<CachedPast>);
+    let cached = use_carried(|last: Option<Option<Rc<CachedPast>>>| {
+        last.flatten().filter(|it| it.is_fresh(props, driver)).or_else(|| read(schema, driver))
+    });
     let error = use_message();
-    let Some(past) = read(&last, props) else { return enable_form(driver, schema, &error) };
+    let Some(CachedPast { past, .. }) = cached.as_deref() else { return enable_form(driver, schema, &error) };
     let latest = driver.ask(cluster_date).max(past.earliest);
     let at = views.instant().unwrap_or(latest).clamp(past.earliest, latest);
-    let preview = Preview::of(&past, at, MAX_LISTED);
+    let preview = Preview::of(past, at, MAX_LISTED);
     let is_taken = |name: &str| view.tables.iter().any(|schema| schema.name.as_str() == name);
     let choose = Callback::from(move |at| views.choose_instant(Some(at).filter(|at| *at < latest)));
     let changes = past.changes();
@@ -90,7 +83,7 @@ pub fn Instant(props: &InstantProps) -> Html {
             { slider(&slide) }
             <p id="pitr-words" aria-live="polite">{ summary(&preview, at) }</p>
             if !preview.is_same() {
-                <Restore id="pitr" driver={driver.clone()} source={schema.name.to_string()} at={Some(Duration(at.0))}
+                <Restore id="pitr" source={schema.name.to_string()} at={Some(Duration(at.0))}
                     proposed={free_name(schema.name.as_str(), is_taken)} restored={restored.clone()} />
             }
             { rows(&preview) }

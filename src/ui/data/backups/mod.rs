@@ -21,11 +21,11 @@ use crate::backup::{Job, Task};
 use crate::base::Duration;
 use crate::data::{Resolution, TableSchema};
 use crate::scenario::Line;
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::platform;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::fields::{attempt_then, edit, problem, typed};
-use crate::ui::widgets::hooks::{use_message, use_text};
+use crate::ui::widgets::hooks::{use_carried, use_message, use_text};
 use ringscope_page::address::Destination;
 use ringscope_page::data::backups::{restore_failure, running_jobs};
 use ringscope_page::data::table::current_table;
@@ -36,33 +36,31 @@ use ringscope_page::{data, text};
 
 #[component]
 pub fn BackupsPanel(props: &PanelProps) -> Html {
-    let PanelProps { driver, is_hidden, .. } = props;
+    let panel = &use_panel(props);
+    let PanelContext { driver, is_hidden, .. } = panel;
     // A hidden panel is not updated, but keeps what was typed and chosen.
-    let shown = use_mut_ref(|| None::<Rc<View>>);
+    let shown = use_carried(|last| if *is_hidden { last.flatten() } else { Some(Rc::clone(&panel.view)) });
     let restored_name = use_message();
     let jobs = driver.ask(running_jobs);
     // The outcome of a restore says nothing about another cluster, or about a table that is deleted later.
     let forget = restored_name.setter();
-    use_effect_with(props.view.scene.cluster, move |_| forget.set(None));
+    use_effect_with(panel.view.scene.cluster, move |_| forget.set(None));
     let (forget, has_ended) = (restored_name.setter(), jobs.is_empty());
     use_effect_with(*is_hidden, move |is_hidden| {
         if *is_hidden && has_ended {
             forget.set(None);
         }
     });
-    if !is_hidden {
-        shown.replace(Some(Rc::clone(&props.view)));
-    }
-    let Some(view) = &*shown.borrow() else { return Html::default() };
+    let Some(view) = &shown else { return Html::default() };
     let schema = driver.ask(current_table);
     let restored = edit(&restored_name, |last, name| *last = Some(name));
     html! {
         <section id="recovery">
-            if let Some(schema) = &schema { { past(schema, view, driver, &restored) } }
+            if let Some(schema) = &schema { { past(schema, view, &restored) } }
             if let Some(schema) = schema.filter(|it| it.resolution != Resolution::Siblings) {
-                <copies::BackUp driver={driver.clone()} {schema} />
+                <copies::BackUp {schema} />
             }
-            <copies::Copies view={Rc::clone(view)} driver={driver.clone()} {restored} />
+            <copies::Copies view={Rc::clone(view)} {restored} />
             <ul class="plain jobs pinned" id="backups-told" role="status">
                 { for jobs.iter().map(job_progress) }
                 { for restored_name.iter().filter(|_| jobs.is_empty()).map(|name| restore_outcome(name, view, driver)) }
@@ -75,7 +73,6 @@ pub fn BackupsPanel(props: &PanelProps) -> Html {
 fn past(
     schema: &TableSchema,
     view: &Rc<View>,
-    driver: &Handle,
     restored: &Callback<String>,
 ) -> Html {
     if schema.resolution == Resolution::Siblings {
@@ -87,7 +84,7 @@ fn past(
         };
     }
     html! {
-        <instant::Instant view={Rc::clone(view)} driver={driver.clone()} schema={schema.clone()}
+        <instant::Instant view={Rc::clone(view)} schema={schema.clone()}
             restored={restored.clone()} />
     }
 }
@@ -144,7 +141,6 @@ fn restore_outcome(name: &str, view: &View, driver: &Handle) -> Html {
 fn Restore(
     /// Distinguishes the fields of several forms.
     id: &AttrValue,
-    driver: &Handle,
     /// The table or the backup that is restored.
     source: &AttrValue,
     /// The time as of which a table is restored.
@@ -155,6 +151,7 @@ fn Restore(
     /// Called with the name of the new table when a restore begins.
     restored: &Callback<String>,
 ) -> Html {
+    let driver = &use_driver();
     let name = use_text("");
     let error = use_message();
     let chosen = if name.trim().is_empty() { proposed.as_str() } else { name.trim() };

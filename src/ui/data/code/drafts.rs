@@ -11,6 +11,7 @@ const CHOSEN: &str = "ringscope/code-chosen";
 /// The id of the reader's own program.
 const OWN: &str = "";
 
+#[derive(Clone)]
 pub struct Drafts {
     chosen: &'static str,
     /// The last text that was typed in this tab, with the id of its program.

@@ -11,52 +11,39 @@ mod drafts;
 mod program;
 mod run;
 
-use std::cell::RefCell;
-use std::rc::Rc;
 
+use crate::ui::driver::Service;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
+use yewdux::use_store_value;
 
 use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::code_field::CodeField;
 use crate::ui::widgets::fields::{check, chosen_value, edit, options};
 use crate::ui::widgets::hooks::use_flag;
-use crate::ui::widgets::{PanelProps, draft};
+use crate::ui::widgets::{use_panel, PanelProps, draft};
 use drafts::Drafts;
 use ringscope_page::text;
-use run::{CodeRun, OutputLine, Run, Runs};
+use run::{CodeRun, OutputLine, Run, Runner};
 
 const EDITOR: &str = "code-text";
 
 #[component]
 pub fn CodePanel(props: &PanelProps) -> Html {
-    let drafts = use_mut_ref(Drafts::open);
-    let code = use_state(|| drafts.borrow().text());
-    let chosen = drafts.borrow().chosen();
+    let panel = &use_panel(props);
+    let drafts = use_state(Drafts::open);
+    let (code, chosen) = (use_state(|| drafts.text()), drafts.chosen());
     draft::use_other_tabs(drafts::key(chosen), draft::in_field(EDITOR, drafts::original(chosen)));
-    let update = use_force_update();
-    let run = use_mut_ref(Run::default);
-    let indents = use_flag(false);
-    let runs = Runs {
-        run: run.clone(),
-        driver: props.driver.clone(),
-        update: Callback::from(move |()| update.force_update()),
-    };
-    let start = {
-        let (runs, code) = (runs.clone(), code.clone());
-        Callback::from(move |()| runs.start(&code))
-    };
-    let stop = {
-        let runs = runs.clone();
-        move |_: MouseEvent| runs.stop()
-    };
-    let edited = Rc::clone(&drafts);
+    let (run, indents) = (use_store_value::<Run>(), use_flag(false));
+    let typed = code.clone();
+    let start = panel.driver.on(move |driver, ()| Runner::of(driver).start(&typed));
+    let stop = panel.driver.on_click(|driver| Runner::of(driver).stop());
+    let keep = edit(&drafts, |drafts, typed: String| drafts.keep(&typed));
     let on_change = edit(&code, move |code, typed: String| {
-        edited.borrow_mut().keep(&typed);
+        keep.emit(typed.clone());
         *code = typed;
     });
-    let run = run.borrow();
     html! {
         <>
             <form class="code-form" onsubmit={start.reform(drop)}>
@@ -70,12 +57,12 @@ pub fn CodePanel(props: &PanelProps) -> Html {
                     </button>
                 </div>
                 <CodeField id={EDITOR} label={text!("Code")} language="javascript" code={(*code).clone()} {on_change}
-                    on_run={start} indents={*indents} is_hidden={props.is_hidden} />
+                    on_run={start} indents={*indents} is_hidden={panel.is_hidden} />
             </form>
             <div class="code-results">
                 if draft::is_stored(&drafts::key(chosen)) { { controls::forgotten() } }
                 { draft::warning("code-unsaved", &drafts::key(chosen), "code.js".to_owned()) }
-                if let Some(own) = drafts.borrow().replaced() {
+                if let Some(own) = drafts.replaced() {
                     <p class="notice" role="status">
                         { text!("Another tab has edited this code.") }{ " " }
                         <button type="button" class="link" id="own-code" onclick={move |_| platform::replace_text(EDITOR, &own)}>
@@ -83,7 +70,7 @@ pub fn CodePanel(props: &PanelProps) -> Html {
                         </button>
                     </p>
                 }
-                { state(&run.state, !props.view.playing) }
+                { state(&run.state, !panel.view.playing) }
                 <Output output={run.output.clone()} />
                 { check("code-tab", &indents, text!("Use Tab to indent")) }
                 <p class="hint">
@@ -97,14 +84,15 @@ pub fn CodePanel(props: &PanelProps) -> Html {
 }
 
 /// Lists the programs. Each keeps its own text, and an edited sample can be put back.
-fn programs(drafts: &Rc<RefCell<Drafts>>) -> Html {
-    let choosing = Rc::clone(drafts);
+fn programs(drafts: &UseStateHandle<Drafts>) -> Html {
+    let choosing = drafts.clone();
     let choose = move |event: Event| {
-        choosing.borrow_mut().choose(&chosen_value(&event));
-        let text = choosing.borrow().text();
-        platform::replace_text(EDITOR, &text);
+        let mut drafts = Drafts::clone(&choosing);
+        drafts.choose(&chosen_value(&event));
+        // The editor reports the new text at once, and that belongs to the new program.
+        choosing.set(drafts);
+        platform::replace_text(EDITOR, &choosing.text());
     };
-    let drafts = drafts.borrow();
     html! {
         <>
             <select id="code-sample" aria-label={text!("Sample")} onchange={choose}>

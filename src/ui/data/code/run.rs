@@ -1,12 +1,13 @@
 //! Runs the reader's code, from the click on Run to the last line of output.
 
-use std::cell::RefCell;
+use crate::ui::driver::{Service, Access};
+use std::cell::{OnceCell, Cell, RefCell};
 use std::rc::Rc;
 
 use yew::Callback;
+use yewdux::{Dispatch, Store};
 
 use super::program::{Program, WorkerMessage};
-use crate::ui::driver::Handle;
 use crate::ui::platform;
 use ringscope_page::data::code::{self, SDK};
 use ringscope_page::session::{Action, cursor};
@@ -53,155 +54,137 @@ pub struct OutputLine {
     pub line: u32,
 }
 
-/// The latest run and its output.
-#[derive(Default)]
+/// The latest run and its output. Only the panel follows it.
+#[derive(Clone, Default, PartialEq, Store)]
 pub struct Run {
     pub state: CodeRun,
     pub output: Vec<OutputLine>,
-    /// Number of the run. It changes when the run ends, so that the SDK is not started for a run
-    /// that is over.
-    number: u32,
-    sdk: Option<Rc<str>>,
-    code: String,
-    program: Option<Program>,
-    has_failed: bool,
-    is_due: bool,
 }
 
 impl Run {
     pub fn is_going(&self) -> bool {
         matches!(self.state, CodeRun::Fetching | CodeRun::Running)
     }
+}
 
-    fn end(&mut self, state: CodeRun) {
-        self.number += 1;
-        self.program = None;
-        self.state = state;
+/// Owns the worker of the latest run.
+pub struct Runner {
+    driver: Access,
+    run: Dispatch<Run>,
+    /// Number of the run. It changes when the run ends, so that the SDK is not started for a run
+    /// that is over.
+    number: Cell<u32>,
+    sdk: OnceCell<String>,
+    code: RefCell<String>,
+    program: Cell<Option<Program>>,
+    has_failed: Cell<bool>,
+    /// The output that is not shown yet.
+    collected: RefCell<Vec<OutputLine>>,
+}
+
+impl Service for Runner {
+    fn new(driver: Access) -> Self {
+        let (number, sdk, code, program, has_failed, collected) = Default::default();
+        Self { run: driver.local_store(), driver, number, sdk, code, program, has_failed, collected }
     }
 }
 
-/// The runs of a panel.
-#[derive(Clone)]
-pub struct Runs {
-    pub run: Rc<RefCell<Run>>,
-    pub driver: Handle,
-    /// Draws the panel again.
-    pub update: Callback<()>,
-}
-
-impl Runs {
+impl Runner {
     pub fn stop(&self) {
-        self.run.borrow_mut().end(CodeRun::Stopped);
-        self.update.emit(());
+        self.end(CodeRun::Stopped);
     }
 
     /// Starts a new run and ends the one before.
-    pub fn start(&self, code: &str) {
-        let number = {
-            let mut run = self.run.borrow_mut();
-            run.end(CodeRun::Fetching);
-            run.output.clear();
-            run.has_failed = false;
-            code.clone_into(&mut run.code);
-            run.number
-        };
+    pub fn start(self: Rc<Self>, code: &str) {
+        self.end(CodeRun::Fetching);
+        self.run.reduce_mut(|run| run.output.clear());
+        self.has_failed.set(false);
+        self.code.replace(code.to_owned());
         // Requests are answered only while virtual time passes.
         self.driver.perform(Action::SetPlaying(true));
-        self.update.emit(());
-        let runs = self.clone();
+        let number = self.number.get();
         wasm_bindgen_futures::spawn_local(async move {
-            let sdk = runs.sdk().await;
-            if runs.run.borrow().number == number {
-                match sdk {
-                    Ok(sdk) => runs.launch(&sdk),
-                    Err(denied) => runs.run.borrow_mut().end(CodeRun::Denied(denied)),
-                }
-                runs.update.emit(());
+            match self.sdk().await {
+                _ if self.number.get() != number => {}
+                Ok(sdk) => self.launch(sdk),
+                Err(denied) => self.end(CodeRun::Denied(denied)),
             }
         });
     }
 
-    async fn sdk(&self) -> Result<Rc<str>, Denied> {
-        if let Some(sdk) = self.run.borrow().sdk.clone() {
+    fn end(&self, state: CodeRun) {
+        self.number.update(|number| number + 1);
+        self.program.take();
+        self.show_collected();
+        self.run.reduce_mut(|run| run.state = state);
+    }
+
+    async fn sdk(&self) -> Result<&str, Denied> {
+        if let Some(sdk) = self.sdk.get() {
             return Ok(sdk);
         }
         let denied = if platform::is_one_file() { Denied::NotBuilt } else { Denied::Away };
-        let sdk: Rc<str> = platform::fetch_code(SDK).await.map_err(|_| denied)?.into();
-        self.run.borrow_mut().sdk = Some(Rc::clone(&sdk));
-        Ok(sdk)
+        let sdk = platform::fetch_code(SDK).await.map_err(|_| denied)?;
+        Ok(self.sdk.get_or_init(|| sdk))
     }
 
-    fn launch(&self, sdk: &str) {
-        let script = code::worker_script(&self.run.borrow().code, sdk);
+    fn launch(self: &Rc<Self>, sdk: &str) {
+        let script = code::worker_script(&self.code.borrow(), sdk);
         self.begin(Program::start(&script, &self.driver, self.listener(false)).ok());
     }
 
     fn begin(&self, program: Option<Program>) {
-        let mut run = self.run.borrow_mut();
-        match program {
-            Some(program) => (run.program, run.state) = (Some(program), CodeRun::Running),
-            None => run.end(CodeRun::Denied(Denied::Policy)),
+        if program.is_none() {
+            return self.end(CodeRun::Denied(Denied::Policy));
         }
+        self.program.set(program);
+        self.run.reduce_mut(|run| run.state = CodeRun::Running);
     }
 
     /// Returns the handler of a worker's messages. `checks_syntax`: the worker only checks the code's
     /// syntax.
-    fn listener(&self, checks_syntax: bool) -> Callback<WorkerMessage> {
-        let runs = self.clone();
-        Callback::from(move |message| {
-            match message {
-                WorkerMessage::Said(text) => runs.print(text, false, 0),
-                WorkerMessage::Warned(text) => runs.print(text, true, 0),
-                WorkerMessage::Failed(text, line) if checks_syntax => {
-                    runs.report_syntax_error(&text, line)
-                }
-                WorkerMessage::Failed(text, line) => {
-                    runs.print(text, true, line);
-                    runs.run.borrow_mut().has_failed = true;
-                }
-                WorkerMessage::Ended => {
-                    let mut run = runs.run.borrow_mut();
-                    let state = if run.has_failed { CodeRun::Failed } else { CodeRun::Ended };
-                    run.end(state);
-                }
-                WorkerMessage::Unread(Some((message, line))) => {
-                    runs.report_syntax_error(&message, line)
-                }
-                // Firefox gives no reason, neither for a mistake in the code nor for a policy that
-                // forbids the worker. If the second worker, which only checks the code, does not
-                // start either, it is the policy.
-                WorkerMessage::Unread(None) if checks_syntax => {
-                    runs.run.borrow_mut().end(CodeRun::Denied(Denied::Policy));
-                }
-                WorkerMessage::Unread(None) => {
-                    let code = code::imports_to_require(&runs.run.borrow().code);
-                    runs.begin(Program::read(&code, &runs.driver, runs.listener(true)).ok());
-                }
+    fn listener(self: &Rc<Self>, checks_syntax: bool) -> Callback<WorkerMessage> {
+        let this = Rc::clone(self);
+        Callback::from(move |message| match message {
+            WorkerMessage::Said(text) => this.print(text, false, 0),
+            WorkerMessage::Warned(text) => this.print(text, true, 0),
+            WorkerMessage::Failed(text, line) if checks_syntax => this.report_syntax_error(&text, line),
+            WorkerMessage::Failed(text, line) => {
+                this.print(text, true, line);
+                this.has_failed.set(true);
             }
-            runs.show_soon();
+            WorkerMessage::Ended if this.has_failed.get() => this.end(CodeRun::Failed),
+            WorkerMessage::Ended => this.end(CodeRun::Ended),
+            WorkerMessage::Unread(Some((message, line))) => this.report_syntax_error(&message, line),
+            // Firefox gives no reason, neither for a mistake in the code nor for a policy that
+            // forbids the worker. If the second worker, which only checks the code, does not
+            // start either, it is the policy.
+            WorkerMessage::Unread(None) if checks_syntax => this.end(CodeRun::Denied(Denied::Policy)),
+            WorkerMessage::Unread(None) => {
+                let code = code::imports_to_require(&this.code.borrow());
+                this.begin(Program::read(&code, &this.driver, this.listener(true)).ok());
+            }
         })
     }
 
     /// The browser found a syntax error in the code.
-    fn report_syntax_error(&self, message: &str, line: u32) {
-        let (text, line) = code::mistake(message, line, &self.run.borrow().code);
+    fn report_syntax_error(self: &Rc<Self>, message: &str, line: u32) {
+        let (text, line) = code::mistake(message, line, &self.code.borrow());
         self.print(text, true, line);
-        self.run.borrow_mut().end(CodeRun::Failed);
+        self.end(CodeRun::Failed);
     }
 
-    fn print(&self, text: String, is_bad: bool, line: u32) {
-        let at = time_text(self.driver.ask(cursor).shown_us);
-        self.run.borrow_mut().output.push(OutputLine { at, text, is_bad, line });
-    }
-
-    fn show_soon(&self) {
-        if !std::mem::replace(&mut self.run.borrow_mut().is_due, true) {
-            let runs = self.clone();
-            platform::after(SHOW_AFTER_MS, move || {
-                runs.run.borrow_mut().is_due = false;
-                runs.update.emit(());
-            });
+    fn print(self: &Rc<Self>, text: String, is_bad: bool, line: u32) {
+        let (at, mut collected) = (time_text(self.driver.ask(cursor).shown_us), self.collected.borrow_mut());
+        if collected.is_empty() {
+            let this = Rc::clone(self);
+            platform::after(SHOW_AFTER_MS, move || this.show_collected());
         }
+        collected.push(OutputLine { at, text, is_bad, line });
+    }
+
+    fn show_collected(&self) {
+        self.run.reduce_mut(|run| run.output.extend(self.collected.take()));
     }
 }
 

@@ -1,12 +1,12 @@
 //! Requests of DynamoDB's API: sends one and keeps its response, and edits any request as JSON.
 
-use std::cell::OnceCell;
+use ringscope_page::shell::view::View;
 use std::rc::Rc;
 
 use yew::prelude::*;
 
 use super::super::controls::{button, select, typed};
-use super::Context;
+use super::{State, Context};
 use crate::base::{ClientId, Error};
 use crate::ui::widgets::hooks::reveal;
 use crate::ui::{live, platform};
@@ -18,67 +18,74 @@ use ringscope_page::text;
 /// At most this much of a response is shown as JSON, in characters.
 const MAX_SHOWN: usize = 20_000;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Call {
+    /// Tells it from a later call in the same place.
+    id: Rc<()>,
     /// Its number in the command history, once it is sent.
-    number: OnceCell<u64>,
+    number: Option<u64>,
     /// The response, and its JSON. It is kept here, because the command history drops old entries.
-    reply: OnceCell<(Reply, String)>,
+    reply: Option<Rc<(Reply, String)>>,
 }
 
+/// Where the state has a call.
+type Place = fn(&mut State) -> Option<&mut Call>;
+
 impl Call {
-    /// Sends a request to the server that the page follows, or to its own cluster once the API has loaded.
-    pub fn send(context: &Context, request: &Request) -> Rc<Self> {
-        let call = Rc::new(Self::default());
-        let (sent, owner, line) = (Rc::clone(&call), context.clone(), request.command());
+    /// Sends the request of a new call: to the server that the page follows, or to its own cluster once the
+    /// API has loaded.
+    pub fn send(context: &Context, place: Place, request: &Request) {
+        let id = context.change(|state| place(state).map(|call| Rc::clone(&call.id)));
+        let (owner, driver, line) = (context.clone(), context.driver.clone(), request.command());
+        let change = move |change: &dyn Fn(&mut Self)| {
+            let is_sent = |call: &&mut Self| id.as_ref().is_some_and(|id| Rc::ptr_eq(id, &call.id));
+            owner.change(|state| place(state).filter(is_sent).map(change));
+        };
         if context.view.live == Some(Live::Here) {
-            wasm_bindgen_futures::spawn_local(async move {
+            return wasm_bindgen_futures::spawn_local(async move {
                 match live::send(&line.to_string()).await {
                     // Events come before the response.
-                    Ok(output) => sent.receive(output.lines().last().unwrap_or_default()),
-                    Err(error) => sent.refuse(error),
+                    Ok(output) => change(&|it| it.receive(output.lines().last().unwrap_or_default())),
+                    Err(error) => change(&|it| it.refuse(&error)),
                 }
-                owner.driver.redraw();
             });
-            return call;
         }
         context.driver.with_code(vec![Code::Api], move || {
-            sent.number.get_or_init(|| owner.driver.ask(cursor).next_command);
-            if let Err(error) = owner.driver.run_now(&line, ClientId(0)) {
-                sent.refuse(error);
-                owner.driver.redraw();
+            change(&|it| it.number = Some(driver.ask(cursor).next_command));
+            if let Err(error) = driver.run_now(&line, ClientId(0)) {
+                change(&|it| it.refuse(&error));
             }
         });
-        call
     }
 
-    fn receive(&self, json: &str) {
-        self.reply.get_or_init(|| {
-            reveal(".response > *");
-            let shown: String = json.chars().take(MAX_SHOWN).collect();
-            (Reply::of(json), pretty(&shown))
-        });
-    }
-
-    fn refuse(&self, Error { message, .. }: Error) {
-        let error = Reply::of(&message).error;
-        let error = error.or(Some((text!("Error").to_owned(), message)));
-        self.reply.get_or_init(|| (Reply { error, ..Reply::default() }, String::new()));
+    fn receive(&mut self, json: &str) {
+        let shown: String = json.chars().take(MAX_SHOWN).collect();
+        self.reply = Some(Rc::new((Reply::of(json), pretty(&shown))));
         reveal(".response > *");
     }
 
-    /// Returns the response and its JSON, if it has arrived.
-    pub fn reply(&self, context: &Context) -> Option<&(Reply, String)> {
-        let entry = context.view.transcript.iter().find(|it| Some(&it.number) == self.number.get());
-        if let Some(json) = entry.and_then(|entry| entry.response.as_ref()) {
+    fn refuse(&mut self, Error { message, .. }: &Error) {
+        let error = Reply::of(message).error;
+        let error = error.or_else(|| Some((text!("Error").to_owned(), message.clone())));
+        self.reply = Some(Rc::new((Reply { error, ..Reply::default() }, String::new())));
+        reveal(".response > *");
+    }
+
+    /// Takes the response from the command history, if it has arrived there.
+    pub fn follow(&mut self, view: &View) {
+        let entry = view.transcript.iter().find(|it| Some(it.number) == self.number);
+        if let Some(json) = entry.and_then(|it| it.response.as_ref()).filter(|_| self.reply.is_none()) {
             self.receive(json);
         }
-        self.reply.get()
+    }
+
+    pub fn reply(&self) -> Option<&Reply> {
+        self.reply.as_deref().map(|(reply, _)| reply)
     }
 
     /// Shows the response with `draw`, or its error, or that it has not arrived.
-    pub fn show(&self, context: &Context, draw: &dyn Fn(&Reply, &str) -> Html) -> Html {
-        let content = match self.reply(context) {
+    pub fn show(&self, draw: &dyn Fn(&Reply, &str) -> Html) -> Html {
+        let content = match self.reply.as_deref() {
             Some((Reply { error: Some((name, message)), .. }, _)) => {
                 // DynamoDB sends this one error without a message.
                 let is_no_json = name == "SerializationException" && message.is_empty();
@@ -87,7 +94,7 @@ impl Call {
                 html! { <p class="problem" role="alert" id="call-problem">{ format!("{name}: {message}") }</p> }
             }
             Some((reply, json)) => draw(reply, json),
-            None if self.number.get().is_none() => {
+            None if self.number.is_none() => {
                 html! { <p class="hint">{ text!("Loading …") }</p> }
             }
             None => html! { <p class="hint">{ text!("Waiting for the response…") }</p> },
@@ -96,18 +103,22 @@ impl Call {
     }
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Editor {
     /// An index into [`VERBS`].
     verb: usize,
     body: String,
-    call: Option<Rc<Call>>,
+    call: Option<Call>,
 }
 
 impl Editor {
     pub fn of(request: &Request) -> Self {
         let verb = VERBS.iter().position(|it| it.1 == request.operation).unwrap_or(0);
         Self { verb, body: pretty(&request.body), call: None }
+    }
+
+    pub fn follow(&mut self, view: &View) {
+        self.call.iter_mut().for_each(|call| call.follow(view));
     }
 
     fn request(&self) -> Request {
@@ -118,18 +129,17 @@ impl Editor {
 pub fn editor(context: &Context) -> Html {
     let choose = context.on(|context, label: String| {
         let verb = VERBS.iter().find(|it| it.2 == label).map_or(Verb::Scan, |it| it.0);
-        let mut state = context.state();
-        if let Some(request) = Request::example(verb, &context.schema, state.tab.draft.key()) {
-            state.editor = Editor { verb: verb as usize, ..Editor::of(&request) };
+        if let Some(request) = Request::example(verb, &context.schema, context.read().tab.draft.key()) {
+            context.change(|it| it.editor = Editor { verb: verb as usize, ..Editor::of(&request) });
         }
     });
     let run = context.on(|context, _| {
-        let request = context.state().editor.request();
-        context.state().editor.call = Some(Call::send(context, &request));
+        context.change(|state| state.editor.call = Some(Call::default()));
+        Call::send(context, |state| state.editor.call.as_mut(), &context.read().editor.request());
     });
     // If the browser denies access to the clipboard, the reader can still select the text.
-    let copy = context.shared.set(|state, _| platform::copy(&state.editor.request().line(), drop));
-    let edit = context.shared.set(|state, body| state.editor.body = body);
+    let copy = context.on(|context, _| platform::copy(&context.read().editor.request().line(), drop));
+    let edit = context.set(|state, body| state.editor.body = body);
     let Editor { verb, body, call } = &context.read().editor;
     let json = |_: &Reply, json: &str| html! { <pre translate="no" id="call-response" tabindex="0">{ json }</pre> };
     html! {
@@ -137,7 +147,7 @@ pub fn editor(context: &Context) -> Html {
             { select("call-verb", text!("Operation"), VERBS[*verb].2, &VERBS.map(|it| (it.2, text::of(it.2))), choose) }
             <textarea id="call-request" class="code" aria-label={text!("Request as JSON")} spellcheck="false"
                 rows={body.lines().count().clamp(3, 12).to_string()} value={body.clone()} oninput={typed(&edit)} />
-            if let Some(call) = call { { call.show(context, &json) } }
+            if let Some(call) = call { { call.show(&json) } }
             <div class="buttons pinned">
                 { button("call-run", "primary", text!("Run"), run) }
                 { button("copy-command", "", text!("Copy command"), copy) }

@@ -1,6 +1,6 @@
 //! Find: rows of conditions, and the items that were found, with the plan and its cost.
 
-use std::cell::RefCell;
+use crate::ui::driver::large_store;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -8,14 +8,13 @@ use yew::prelude::*;
 use super::super::Start;
 use super::super::controls::{button, input, offer, remove, select};
 use super::call::Call;
-use super::{ATTRIBUTES, Context, Mode};
+use super::{State, ATTRIBUTES, Context, Mode};
 use crate::base::Duration;
 use crate::data::{IndexSchema, Resolution, TableSchema};
 use crate::scenario::Line;
-use crate::ui::driver::{Access, Feature};
 use crate::ui::platform;
 use ringscope_page::data::find::{Find, Order, Plan};
-use ringscope_page::data::items::{Found, FoundGrid};
+use ringscope_page::data::items::{Grid, Found, FoundGrid};
 use ringscope_page::data::lag::skip_backfill;
 use ringscope_page::data::table::{add_index, current_table};
 use ringscope_page::data::tables::{Clause, Reply, TESTS};
@@ -24,11 +23,13 @@ use ringscope_page::text;
 use ringscope_page::text::counts::{self, grouped};
 
 /// A search, with the sums of its responses so far.
+#[derive(Clone)]
 pub struct Search {
     plan: Rc<Plan>,
     clauses: Vec<Clause>,
     /// The latest request, and whether its response is in the sums.
-    call: (Rc<Call>, bool),
+    call: Call,
+    is_taken: bool,
     found: Found,
     returned: usize,
     read: usize,
@@ -36,10 +37,16 @@ pub struct Search {
 }
 
 impl Search {
+    /// Takes a new response, and returns the grid with `rows` rows in view.
+    pub fn follow(&mut self, context: &Context, rows: usize) -> Grid {
+        self.call.follow(&context.view);
+        self.take_response(context);
+        context.driver.ask(FoundGrid { found: &mut self.found, schema: &context.schema, rows })
+    }
+
     fn take_response(&mut self, context: &Context) {
-        let (call, is_taken) = &mut self.call;
-        let Some((reply, _)) = call.reply(context).filter(|_| !*is_taken) else { return };
-        *is_taken = true;
+        let Some(reply) = self.call.reply().filter(|_| !self.is_taken) else { return };
+        self.is_taken = true;
         let [returned, read] = reply.counts.unwrap_or([reply.items.len(); 2]);
         (self.returned, self.read) = (self.returned + returned, self.read + read);
         self.units += reply.units.as_ref().and_then(|it| it.parse().ok()).unwrap_or(0.0);
@@ -48,26 +55,24 @@ impl Search {
 }
 
 /// The conditions and the order of the latest search, in any table. So two designs can be asked the same.
-pub struct LastFind(RefCell<(Vec<Clause>, Order)>);
-
-impl Feature for LastFind {
-    fn new(_: Access) -> Self {
-        Self(RefCell::default())
-    }
+#[derive(Clone, Default)]
+struct LastFind {
+    clauses: Vec<Clause>,
+    order: Order,
 }
+
+large_store!(LastFind);
 
 /// Begins a search by these attributes. If the latest one began with the same, its value and order are filled in.
 pub fn begin(context: &Context, names: Vec<String>) {
     let clause = |attribute| Clause { attribute, ..new_clause() };
     let mut clauses = Vec::from_iter(names.into_iter().map(clause));
-    let (last, mut order) = LastFind::of(&context.driver).0.borrow().clone();
+    let LastFind { clauses: last, mut order } = LastFind::clone(&context.driver.local_store().get());
     match clauses.first_mut().zip(last.first()) {
         Some((first, last)) if first.attribute == last.attribute => first.clone_from(last),
         _ => order = Order::default(),
     }
-    let mut state = context.state();
-    (state.clauses, state.order, state.found) = (clauses, order, None);
-    drop(state);
+    context.change(|state| (state.clauses, state.order, state.found) = (clauses, order, None));
     context.open(Mode::Find, "find-value-1");
 }
 
@@ -85,15 +90,13 @@ pub fn conditions(context: &Context) -> Html {
         return Html::default();
     }
     let submit = context.on(|context, _| find(context));
-    let add = context.shared.set(|state, _| {
+    let add = context.set(|state, _| {
         state.clauses.push(new_clause());
         let id = format!("find-name-{}", state.clauses.len());
         platform::focus_when_drawn(&id);
     });
     let clear = context.on(|context, _| {
-        let mut state = context.state();
-        (state.found, state.clauses, state.order) = (None, vec![new_clause()], Order::default());
-        drop(state);
+        context.change(|state| (state.found, state.clauses, state.order) = (None, vec![new_clause()], Order::default()));
         context.open(Mode::List, "open-find");
     });
     let by_index = |index: &IndexSchema| {
@@ -118,11 +121,11 @@ pub fn conditions(context: &Context) -> Html {
 }
 
 fn order(context: &Context, order: &Order) -> Html {
-    let onchange = context.shared.set(|state, _: Event| {
+    let onchange = context.set(|state, _: Event| {
         let is_on = state.order.is_newest_first;
         state.order.set_newest_first(!is_on);
     });
-    let set_limit = context.shared.set(|state, text| state.order.limit = text);
+    let set_limit = context.set(|state, text| state.order.limit = text);
     html! {
         <div class="field-row find-order">
             <label class="check"><input type="checkbox" id="find-newest" checked={order.is_newest_first} {onchange} />{ text!("Newest first") }</label>
@@ -135,7 +138,7 @@ fn condition(context: &Context, at: usize, clause: &Clause) -> Html {
     let number = at + 1;
     let id = |name| format!("find-{name}-{number}");
     let set = |field: fn(&mut Clause) -> &mut String| {
-        context.shared.set(move |state, text| *field(&mut state.clauses[at]) = text)
+        context.set(move |state, text| *field(&mut state.clauses[at]) = text)
     };
     let tests = TESTS.map(|(word, label)| (word, text::of(label)));
     let hint = if clause.test == "in" { "a, b, c" } else { text!("value") };
@@ -150,7 +153,7 @@ fn condition(context: &Context, at: usize, clause: &Clause) -> Html {
             if clause.test == "between" {
                 { input(&id("other"), [&text!("Upper bound {number}", number), hint], &clause.other, None, set(|it| &mut it.other)) }
             }
-            { remove(text!("Remove condition {number}", number), context.shared.set(move |state, _| drop(state.clauses.remove(at)))) }
+            { remove(text!("Remove condition {number}", number), context.set(move |state, _| drop(state.clauses.remove(at)))) }
         </div>
     }
 }
@@ -168,28 +171,28 @@ pub fn plan(context: &Context) -> Option<Plan> {
 
 pub fn find(context: &Context) {
     let Some(plan) = plan(context).map(Rc::new) else { return };
-    let call = (Call::send(context, &plan.request(None)), false);
-    let (clauses, found) = (context.read().clauses.clone(), Found::default());
-    LastFind::of(&context.driver).0.replace((clauses.clone(), context.read().order.clone()));
-    let search = Search { plan, clauses, call, found, returned: 0, read: 0, units: 0.0 };
-    context.state().found = Some(search);
+    let (clauses, order) = (context.read().clauses.clone(), context.read().order.clone());
+    context.driver.local_store().set(LastFind { clauses: clauses.clone(), order });
+    let (call, is_taken, found, returned, read, units) = Default::default();
+    let search = Search { plan: Rc::clone(&plan), clauses, call, is_taken, found, returned, read, units };
+    context.change(|state| state.found = Some(search));
+    Call::send(context, latest_call, &plan.request(None));
 }
 
-/// Returns the summary of the search, and its grid with `rows` rows in view.
-pub fn results(context: &Context, rows: usize) -> Option<(Html, Html)> {
-    let mut state = context.state();
-    let search = state.found.as_mut()?;
-    search.take_response(context);
-    let grid = FoundGrid { found: &mut search.found, schema: &context.schema, rows };
-    let grid = Some(context.driver.ask(grid)).filter(|it| it.total > 0);
+fn latest_call(state: &mut State) -> Option<&mut Call> {
+    state.found.as_mut().map(|search| &mut search.call)
+}
+
+/// Returns the summary of the search, and its grid.
+pub fn results(context: &Context, grid: Option<Grid>) -> Option<(Html, Html)> {
+    let state = context.read();
+    let (search, grid) = (state.found.as_ref()?, grid.filter(|it| it.total > 0));
     let change = |change: fn(&mut Found, usize)| {
-        context
-            .shared
-            .set(move |state, at| state.found.iter_mut().for_each(|it| change(&mut it.found, at)))
+        context.set(move |state, at| state.found.iter_mut().for_each(|it| change(&mut it.found, at)))
     };
     let handlers = [change(|found, top| found.top = top), change(Found::toggle)];
     let grid = grid.map(|grid| context.grid("found-items", Rc::new(grid), "", handlers));
-    let summary = search.call.0.show(context, &|reply, _| summary(context, search, reply));
+    let summary = search.call.show(&|reply, _| summary(context, search, reply));
     Some((summary, grid.unwrap_or_default()))
 }
 
@@ -207,8 +210,9 @@ fn summary(context: &Context, search: &Search, latest: &Reply) -> Html {
     let read_on = latest.next.clone().map(|start| {
         let plan = Rc::clone(plan);
         context.on(move |context, _| {
-            let call = Call::send(context, &plan.request(Some(&start)));
-            context.state().found.iter_mut().for_each(|it| it.call = (Rc::clone(&call), false));
+            let begin = |search: &mut Search| (search.call, search.is_taken) = Default::default();
+            context.change(|state| state.found.iter_mut().for_each(begin));
+            Call::send(context, latest_call, &plan.request(Some(&start)));
             platform::focus("find-items");
         })
     });

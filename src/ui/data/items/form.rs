@@ -24,14 +24,14 @@ pub fn form(
     new_item: Callback<MouseEvent>,
 ) -> Html {
     let type_json =
-        context.on(|context, json| context.state().tab.draft.type_json(json, &context.schema));
+        context.on(|context, json| context.change(|state| state.tab.draft.type_json(json, &context.schema)));
     let add = edit_rows(context, |rows, _| {
         rows.push(Attribute::default());
         let id = format!("item-name-{}", rows.len());
         platform::focus_when_drawn(&id);
     });
     let switch = context.on(|context, _| {
-        let switched = context.state().tab.draft.switch(&context.schema);
+        let switched = context.change(|state| state.tab.draft.switch(&context.schema));
         switched.unwrap_or_else(|error| context.driver.refuse_field(&error));
     });
     let act = |verb: Verb| {
@@ -48,7 +48,7 @@ pub fn form(
             .unwrap_or_else(|error| context.driver.refuse_field(&error));
         let draft = context.read().tab.draft.clone();
         if !draft.has_unsent_key() {
-            context.state().tab.keep_until_written(command);
+            context.change(|state| state.tab.keep_until_written(command));
             let names = draft.rows().iter().map(|row| row.name.clone());
             context.begin_item(names.filter(|name| !name.is_empty()).collect());
         }
@@ -132,7 +132,7 @@ fn edit_rows<E: 'static>(
     change: impl Fn(&mut Vec<Attribute>, E) + 'static,
 ) -> Callback<E> {
     context.on(move |context, event| {
-        context.state().tab.draft.edit_rows(&context.schema, |rows| change(rows, event));
+        context.change(|state| state.tab.draft.edit_rows(&context.schema, |rows| change(rows, event)));
     })
 }
 
@@ -159,7 +159,7 @@ fn attribute(context: &Context, at: usize, row: &Attribute) -> Html {
 
 /// Puts the typed key into focus, so that the ring shows where it belongs.
 fn type_key(context: &Context, at: usize, text: String) {
-    context.state().tab.draft.type_key(at, text);
+    context.change(|state| state.tab.draft.type_key(at, text));
     let key = context.read().tab.draft.item_key(&context.schema);
     if let Ok(key) = key {
         context.driver.perform(Action::Focus(key));
@@ -174,27 +174,31 @@ fn retype_offer(context: &Context) -> Option<Html> {
 }
 
 fn send(context: &Context, verb: Verb, request: &Options) -> Result<()> {
-    let (Context { schema, driver, .. }, mut state) = (context, context.state());
-    let (key, mut item) = (state.tab.draft.item_key(schema)?, None);
-    if verb == Verb::Put {
-        state.tab.draft.renew_expiry(schema, driver.ask(cluster_date));
-        item = Some(state.tab.draft.item(schema)?);
-    }
-    let line = request.line(verb, schema, &key.key().to_string(), item.as_ref().map(text_of));
-    if verb != Verb::Get {
-        state.found = None;
-        let cost = driver.ask(WriteCost(schema, &key, item));
-        let cost = if verb == Verb::Put { cost } else { text!("Deleted · {cost}", cost) };
-        state.cost = Some((driver.ask(cursor).next_command, cost));
-    }
-    drop(state);
+    let Context { schema, driver, .. } = context;
+    let line = context.change(|state| -> Result<_> {
+        let (key, mut item) = (state.tab.draft.item_key(schema)?, None);
+        if verb == Verb::Put {
+            state.tab.draft.renew_expiry(schema, driver.ask(cluster_date));
+            item = Some(state.tab.draft.item(schema)?);
+        }
+        let line = request.line(verb, schema, &key.key().to_string(), item.as_ref().map(text_of));
+        if verb != Verb::Get {
+            state.found = None;
+            let cost = driver.ask(WriteCost(schema, &key, item));
+            let cost = if verb == Verb::Put { cost } else { text!("Deleted · {cost}", cost) };
+            state.cost = Some((driver.ask(cursor).next_command, cost));
+        }
+        Ok(line)
+    })?;
     driver.begin_as(&line, request.client());
     if !driver.ask(was_refused) {
-        let draft = &mut context.state().tab.draft;
-        draft.note_sent(verb == Verb::Put);
-        if verb == Verb::Get {
-            driver.ask(|session: &PageSession| draft.note_get(session.world(), schema));
-        }
+        context.change(|state| {
+            let draft = &mut state.tab.draft;
+            draft.note_sent(verb == Verb::Put);
+            if verb == Verb::Get {
+                driver.ask(|session: &PageSession| draft.note_get(session.world(), schema));
+            }
+        });
     }
     Ok(())
 }
@@ -226,7 +230,7 @@ fn ttl(context: &Context, chosen: &str) -> Html {
     };
     let choose = context.on(|context, expiry| {
         let date = context.driver.ask(cluster_date);
-        context.state().tab.draft.choose_expiry(expiry, &context.schema, date);
+        context.change(|state| state.tab.draft.choose_expiry(expiry, &context.schema, date));
     });
     let title = text!(
         "Sets the attribute {attribute} by the cluster\u{2019}s clock",

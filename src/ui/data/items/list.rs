@@ -21,15 +21,15 @@ pub fn rows(context: &Context, page: &Page) -> Html {
         true => text!("No items stored yet"),
         false => text!("No matching keys"),
     };
-    let on_scroll = context.shared.set(|state, top| state.tab.list.scroll_to(top));
-    let on_toggle = context.shared.set(|state, column| state.tab.list.toggle(column));
+    let on_scroll = context.set(|state, top| state.tab.list.scroll_to(top));
+    let on_toggle = context.set(|state, column| state.tab.list.toggle(column));
     context.grid("item-rows", page.grid.clone(), nothing, [on_scroll, on_toggle])
 }
 
 /// `fitting` rows are in view.
 pub fn footer(context: &Context, page: &Page, fitting: usize) -> Html {
     let is_filtered = context.read().tab.list.has_only_differing();
-    let toggle = context.on(|context, _: MouseEvent| context.state().tab.list.toggle_differing());
+    let toggle = context.set(|state, _: MouseEvent| state.tab.list.toggle_differing());
     let search = context.read().tab.list.search().to_owned();
     let has_question = context.read().mode == Mode::Item;
     // Beside both links, the search would take a second line from the item's form.
@@ -49,7 +49,7 @@ pub fn footer(context: &Context, page: &Page, fitting: usize) -> Html {
             if has_question { { question(context) } }
             if has_room && page.grid.total > fitting.max(FEW) || !search.is_empty() {
                 { input("find-key", [text!("Search keys"); 2], &search, None,
-                    context.shared.set(|state, search| state.tab.list.set_search(search))) }
+                    context.set(|state, search| state.tab.list.set_search(search))) }
             }
         </>
     }

@@ -14,7 +14,7 @@ use ringscope_page::text;
 pub fn opener(context: &Context) -> Html {
     let open = context.on(|context, _| {
         let form = context.driver.ask(|it: &PageSession| MadeUp::of(it, &context.schema));
-        context.state().made_up = form;
+        context.change(|state| state.made_up = form);
         context.open(Mode::MakeUp, "made-up-count");
     });
     let is_offered = is_possible(&context.schema) && !context.driver.ask(is_untouched);
@@ -23,12 +23,12 @@ pub fn opener(context: &Context) -> Html {
 
 pub fn form(context: &Context) -> Html {
     let submit = context.on(|context, _| fill(context));
-    let add = context.shared.set(|state, _| {
+    let add = context.set(|state, _| {
         state.made_up.rows.push(Row::default());
         platform::focus_when_drawn(&format!("made-up-name-{}", state.made_up.rows.len()));
     });
     let set = |field: fn(&mut MadeUp) -> &mut String| {
-        context.shared.set(move |state, text| *field(&mut state.made_up) = text)
+        context.set(move |state, text| *field(&mut state.made_up) = text)
     };
     let close = context.on(|context, _| context.open(Mode::List, "make-up"));
     let state = context.read();
@@ -55,7 +55,7 @@ fn row(context: &Context, at: usize, row: &Row) -> Html {
     let number = at + 1;
     let id = |name| format!("made-up-{name}-{number}");
     let set = |field: fn(&mut Row) -> &mut String| {
-        context.shared.set(move |state, text| *field(&mut state.made_up.rows[at]) = text)
+        context.set(move |state, text| *field(&mut state.made_up.rows[at]) = text)
     };
     let kinds = KINDS.map(|(word, label)| (word, text::of(label)));
     let is_key = context.schema.key_attributes().any(|key| *key.name == *row.name);
@@ -68,7 +68,7 @@ fn row(context: &Context, at: usize, row: &Row) -> Html {
                 { input(&id("name"), [&text!("Attribute {number}", number), text!("attribute")], &row.name, None, set(|it| &mut it.name)) }
                 { select(&id("kind"), &text!("Values of attribute {number}", number), &row.kind, &kinds, set(|it| &mut it.kind)) }
                 if !is_key {
-                    { remove(text!("Remove attribute {number}", number), context.shared.set(move |state, _| drop(state.made_up.rows.remove(at)))) }
+                    { remove(text!("Remove attribute {number}", number), context.set(move |state, _| drop(state.made_up.rows.remove(at)))) }
                 }
             </div>
             if let Some(label) = row.label_of_most() {
@@ -86,9 +86,9 @@ fn row(context: &Context, at: usize, row: &Row) -> Html {
 fn fill(context: &Context) {
     let line = context.read().made_up.line(&context.schema);
     let result = line.and_then(|line| context.driver.run(&line));
-    context.state().made_up.error = result.as_ref().err().map(|it| it.message.clone());
+    context.change(|state| state.made_up.error = result.as_ref().err().map(|it| it.message.clone()));
     if result.is_ok() {
-        context.state().found = None;
+        context.change(|state| state.found = None);
         context.open(Mode::List, "open-find");
         context.driver.perform(Action::SetPlaying(true));
     }

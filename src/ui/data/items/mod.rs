@@ -7,104 +7,83 @@ mod grid;
 mod list;
 mod made_up;
 mod request;
+mod state;
 
-use std::cell::{Ref, RefCell, RefMut};
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::controls::{Shared, button};
+use super::controls::{button};
 use super::{NextStart, Start, no_tables, use_attributes};
-use crate::data::{TableName, TableSchema};
+use crate::data::{TableSchema};
 use crate::storage::ItemKey;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Handle};
 use crate::ui::platform;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::hooks::reveal;
-use ringscope_page::address::opened_name;
-use ringscope_page::data::find::Order;
-use ringscope_page::data::items::{Grid, ItemsTab, Refresh};
-use ringscope_page::data::made_up::MadeUp;
+use ringscope_page::data::items::{Page, Grid, Refresh};
 use ringscope_page::data::table::current_table;
-use ringscope_page::data::tables::Clause;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, PageSession};
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
+use state::{Change, Mode, State, Tables};
 
 /// The id of the suggestions for the name of an attribute.
 const ATTRIBUTES: &str = "attribute-names";
 
-#[derive(Clone, Copy, Default, PartialEq)]
-enum Mode {
-    #[default]
-    List,
-    Find,
-    Item,
-    MakeUp,
-    Request,
-}
-
-/// The inputs and results of one table.
-#[derive(Default)]
-struct State {
-    mode: Mode,
-    tab: ItemsTab,
-    clauses: Vec<Clause>,
-    order: Order,
-    made_up: MadeUp,
-    found: Option<find::Search>,
-    /// The cluster in which that was found.
-    cluster: u64,
-    /// The number of the table's indexes. A new one leads back to the list.
-    indexes: usize,
-    editor: call::Editor,
-    /// The number of the form's last write in the command history, and its cost.
-    cost: Option<(u64, String)>,
-}
-
-impl State {
-    fn has_conditions(&self) -> bool {
-        self.clauses.iter().any(|it| !it.attribute.is_empty())
-    }
-}
-
 /// The shared state of the tab's event handlers.
 #[derive(Clone)]
 struct Context {
-    shared: Rc<Shared<State>>,
+    tables: UseReducerHandle<Tables>,
     schema: Rc<TableSchema>,
     view: Rc<View>,
     driver: Handle,
 }
 
 impl Context {
-    /// Returns an event handler, after which the tab is drawn again. The driver may draw it too, so the
-    /// handler must not hold the state while it runs a command.
     fn on<E: 'static>(&self, handle: impl Fn(&Self, E) + 'static) -> Callback<E> {
         let context = self.clone();
-        Callback::from(move |event| {
-            handle(&context, event);
-            context.shared.1.force_update();
-        })
+        Callback::from(move |event| handle(&context, event))
     }
 
-    fn read(&self) -> Ref<'_, State> {
-        self.shared.0.borrow()
+    /// Returns an event handler that changes the state.
+    fn set<E: 'static>(&self, change: impl Fn(&mut State, E) + 'static) -> Callback<E> {
+        self.on(move |context, event| context.change(|state| change(state, event)))
     }
 
-    fn state(&self) -> RefMut<'_, State> {
-        self.shared.0.borrow_mut()
+    fn read(&self) -> Rc<State> {
+        self.tables.of(&self.schema)
+    }
+
+    fn change<T>(&self, change: impl FnOnce(&mut State) -> T) -> T {
+        let mut state = State::clone(&self.read());
+        let result = change(&mut state);
+        self.tables.dispatch(Change::Edited(self.schema.name.clone(), state));
+        result
+    }
+
+    /// Brings the state up to date while it is drawn. Returns the visible part of the list, and of what
+    /// was found.
+    fn follow(&self, rows: usize, is_hidden: bool) -> (Option<Rc<Page>>, Option<Grid>) {
+        let (mut state, clock_ms) = (State::clone(&self.read()), platform::clock_ms());
+        state.follow(&self.schema, self.view.scene.cluster);
+        state.editor.follow(&self.view);
+        let refresh = Refresh { tab: &mut state.tab, rows, clock_ms };
+        let page = if is_hidden { None } else { self.driver.ask(refresh) };
+        let found = state.found.as_mut().map(|search| search.follow(self, rows));
+        self.tables.dispatch(Change::Followed(self.schema.name.clone(), state));
+        (page, found)
     }
 
     /// Changes the mode, and moves the focus to one of its elements.
     fn open(&self, mode: Mode, focus: &'static str) {
-        self.state().mode = mode;
+        self.change(|state| state.mode = mode);
         platform::focus_when_drawn(focus);
     }
 
     fn edit(&self, key: &ItemKey) {
-        self.state().tab.draft.fill(key.clone());
+        self.change(|state| state.tab.draft.fill(key.clone()));
         self.open(Mode::Item, "item-fields");
         self.driver.perform(Action::Focus(key.clone()));
         reveal("#item-fields");
@@ -117,7 +96,7 @@ impl Context {
                 && names.iter().all(|it| *it != *key.name);
             names.extend(is_new.then(|| key.name.to_string()));
         }
-        self.state().tab.draft.clear(&names);
+        self.change(|state| state.tab.draft.clear(&names));
         self.open(Mode::Item, "key");
         reveal("#item-fields");
     }
@@ -146,27 +125,6 @@ impl Context {
     }
 }
 
-type States = Vec<(TableName, Rc<RefCell<State>>)>;
-
-fn state_of(states: &mut States, schema: &TableSchema, cluster: u64) -> Rc<RefCell<State>> {
-    let (table, indexes) = (&schema.name, schema.indexes.len());
-    let at = states.iter().position(|(name, _)| name == table).unwrap_or_else(|| {
-        let is_query = opened_name(&platform::fragment()).is_some_and(|it| it == "query");
-        let mode = if is_query { Mode::Find } else { Mode::List };
-        let state = State { mode, clauses: vec![find::new_clause()], indexes, ..State::default() };
-        states.push((table.clone(), Rc::new(state.into())));
-        states.len() - 1
-    });
-    let mut state = states[at].1.borrow_mut();
-    if std::mem::replace(&mut state.cluster, cluster) != cluster {
-        state.found = None;
-    }
-    if std::mem::replace(&mut state.indexes, indexes) < indexes && state.mode == Mode::Item {
-        state.mode = Mode::List;
-    }
-    Rc::clone(&states[at].1)
-}
-
 /// Tells the button below the ring which item the form would write.
 #[hook]
 fn use_unwritten_item(driver: &Handle, key: Option<ItemKey>) {
@@ -180,37 +138,33 @@ fn use_unwritten_item(driver: &Handle, key: Option<ItemKey>) {
 
 #[component]
 pub fn ItemsPanel(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, is_hidden } = props.clone();
+    let panel = &use_panel(props);
+    let PanelContext { view, driver, is_hidden } = panel.clone();
     let _names = view.scene.names.apply();
-    let (states, update) = (use_mut_ref(States::new), use_force_update());
+    let tables = use_reducer_eq(Tables::default);
     let request = request::use_options();
     let schema = driver.ask(current_table).map(Rc::new);
     let (room, rows) = grid::use_room(schema.is_some());
-    let attributes = use_attributes(props, schema.as_deref());
-    let state =
-        schema.as_ref().map(|it| state_of(&mut states.borrow_mut(), it, view.scene.cluster));
-    let (shown, clock_ms) = (state.as_ref().filter(|_| !is_hidden), platform::clock_ms());
-    let page =
-        shown.and_then(|it| driver.ask(Refresh { tab: &mut it.borrow_mut().tab, rows, clock_ms }));
-    let in_form = shown.filter(|it| it.borrow().mode == Mode::Item).zip(schema.as_ref());
-    use_unwritten_item(
-        &driver,
-        in_form.and_then(|(state, schema)| {
-            driver
-                .ask(|it: &PageSession| state.borrow().tab.draft.unwritten_key(it.world(), schema))
-        }),
-    );
-    let Some((schema, state)) = schema.zip(state) else { return no_tables(props) };
-    let context = Context { shared: Rc::new(Shared(state, update)), schema, view, driver };
-
-    let start =
-        NextStart::of(&context.driver).0.take().filter(|(table, _)| *table == context.schema.name);
-    start.into_iter().for_each(|(_, start)| context.start(start));
+    let attributes = use_attributes(panel, schema.as_deref());
+    let context = schema.map(|schema| Context { tables, schema, view, driver: driver.clone() });
+    let (page, found) = context.as_ref().map(|it| it.follow(rows, is_hidden)).unwrap_or_default();
+    let in_form = context.as_ref().filter(|it| !is_hidden && it.read().mode == Mode::Item);
+    let unwritten = in_form.and_then(|it| {
+        driver.ask(|session: &PageSession| it.read().tab.draft.unwritten_key(session.world(), &it.schema))
+    });
+    use_unwritten_item(&driver, unwritten);
+    let Some(context) = context else { return no_tables(panel) };
+    if let Some((table, start)) = driver.get::<NextStart>().0.clone() {
+        driver.store().set(NextStart(None));
+        if table == context.schema.name {
+            context.start(start);
+        }
+    }
     let columns = page.iter().flat_map(|page| &page.grid.columns.others);
     let columns: Vec<_> =
         columns.filter(|it| !it.has_parts).take(2).map(|it| it.path.title()).collect();
     let new_item = context.on(move |context, _| {
-        context.state().cost = None;
+        context.change(|state| state.cost = None);
         context.begin_item(columns.clone());
     });
     let open_find = context.on(|context, _| {
@@ -223,10 +177,10 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
     });
     let open_request = context.on(|context, _| {
         let Some(plan) = find::plan(context) else { return };
-        context.state().editor = call::Editor::of(&plan.request(None));
+        context.change(|state| state.editor = call::Editor::of(&plan.request(None)));
         context.open(Mode::Request, "call-verb");
     });
-    let found = find::results(&context, rows).filter(|_| !is_hidden);
+    let found = find::results(&context, found).filter(|_| !is_hidden);
     let state = context.read();
     let has_grid = !matches!(state.mode, Mode::Request | Mode::MakeUp);
     let found = found.filter(|_| has_grid);
@@ -273,7 +227,7 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
 fn close(context: &Context) -> Html {
     let close = context.on(|context, _| {
         if !context.read().has_conditions() {
-            context.state().found = None;
+            context.change(|state| state.found = None);
             return context.open(Mode::List, "new-item");
         }
         context.open(Mode::Find, "find-items");

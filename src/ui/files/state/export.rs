@@ -18,6 +18,7 @@ const SLICE_MS: f64 = 8.0;
 const TELL_MS: f64 = 120.0;
 
 /// A table export in progress.
+#[derive(Clone)]
 pub struct Exporting {
     pub file: String,
     /// Items written, and items in total.
@@ -66,16 +67,13 @@ impl Files {
         let ending = if format == Format::Csv { "csv" } else { "json" };
         let file = format!("{table}.{ending}{}", if packs { ".gz" } else { "" });
         let going = Exporting { file: file.clone(), progress: export.progress() };
-        let mut files = self.state.borrow_mut();
-        (files.going, files.result) = (Some(going), None);
-        drop(files);
+        self.store.reduce_mut(|files| (files.going, files.result) = (Some(going), None));
         let this = Rc::clone(self);
         wasm_bindgen_futures::spawn_local(async move {
             let saved = this.write(export, &file).await;
-            this.state.borrow_mut().going = None;
+            this.store.reduce_mut(|files| files.going = None);
             this.show_file_result(saved);
         });
-        self.driver.redraw();
         Ok(())
     }
 
@@ -88,14 +86,14 @@ impl Files {
                 export.go_on(1);
             }
             parts.push(&Uint8Array::from(&export.take()[..]));
+            platform::breathe().await;
+            if self.state(|files| files.going.is_none()) {
+                return Ok(text!("Export stopped: no file was saved.").to_owned());
+            }
             if platform::clock_ms() - told_ms > TELL_MS {
                 told_ms = platform::clock_ms();
-                self.driver.redraw();
-            }
-            platform::breathe().await;
-            match &mut self.state.borrow_mut().going {
-                Some(going) => going.progress = export.progress(),
-                None => return Ok(text!("Export stopped: no file was saved.").to_owned()),
+                let going = Exporting { file: file.to_owned(), progress: export.progress() };
+                self.store.reduce_mut(|files| files.going = Some(going));
             }
         }
         platform::save_blob(file, &platform::blob_of(&parts, "application/octet-stream")?)?;
@@ -104,8 +102,7 @@ impl Files {
 
     /// Cancels the export in progress.
     pub fn cancel_export(self: &Rc<Self>) {
-        self.state.borrow_mut().going = None;
-        self.driver.redraw();
+        self.store.reduce_mut(|files| files.going = None);
     }
 
     /// Saves the commands of the current branch up to the cursor, as SDK calls or as a script.

@@ -1,5 +1,6 @@
 //! Opens files: recognises each by its content, and reads the items of tables once, for a preview.
 
+use crate::ui::files::script;
 use std::rc::Rc;
 
 use gloo::file::Blob;
@@ -13,10 +14,9 @@ use crate::files::{
 };
 use crate::scenario::quoted;
 use crate::travel::feed::RECORDING;
-use crate::ui::driver::{Driver, Feature};
+use crate::ui::driver::{Driver, Service};
 use crate::ui::files::entries::Entries;
 use crate::ui::files::folder::{Dropped, Given, files_in};
-use crate::ui::files::script::Scripts;
 use crate::ui::history::snapshots::Snapshots;
 use crate::ui::homework::{OPEN_HOMEWORK, is_awaited, is_grading};
 use crate::ui::lessons::Lessons;
@@ -45,12 +45,12 @@ pub struct Chosen {
     pub preview: Preview,
     /// The tables whose items the files have, if there are several. One of them is chosen.
     pub tables: Vec<(Box<str>, u64)>,
-    pub entries: Rc<Entries>,
     /// Distinguishes previews with other settings.
     pub number: u32,
 }
 
 /// Files that are being read for their preview, or a recording that is being opened.
+#[derive(Clone)]
 pub struct Looking {
     pub name: String,
     /// The size of all. For a recording, its number of entries.
@@ -69,9 +69,7 @@ fn is_homework(head: &[u8]) -> bool {
 impl Files {
     /// Opens files and folders. With `opens_dialog`, also the dialog that shows them.
     pub fn open_files(self: &Rc<Self>, dropped: Vec<Dropped>, opens_dialog: bool) {
-        let mut files = self.state.borrow_mut();
-        (files.chosen, files.looking) = (None, None);
-        drop(files);
+        self.store.reduce_mut(|files| (files.chosen, files.looking) = (None, None));
         let this = Rc::clone(self);
         wasm_bindgen_futures::spawn_local(async move {
             let opened = match files_in(dropped).await {
@@ -136,7 +134,7 @@ impl Files {
                 }
                 Content::Scenario => {
                     let text = text_in(&name, &given.file).await?;
-                    notices.push(Scripts::of(&self.driver).run_script(&name, &text).await?);
+                    notices.push(script::run(&self.driver, &name, &text).await?);
                 }
                 Content::Snapshot => {
                     notices.push(
@@ -204,7 +202,7 @@ impl Files {
         }
         let request = create_request(&TableSchema { name, ..description.schema.clone() });
         let line = format!("call CreateTable {}", quoted(&request.to_json()));
-        Scripts::of(&self.driver).run_script(&chosen.name, &line).await?;
+        script::run(&self.driver, &chosen.name, &line).await?;
         let table = &chosen.table;
         Ok(Some(match description.left_out.join(", ") {
             none if none.is_empty() => text!("Created {table} from its definition.", table),
@@ -218,7 +216,7 @@ impl Files {
     async fn run_model(self: &Rc<Self>, name: &str, text: &str) -> Result<String> {
         let model = Model::read(text, None)
             .map_err(|error| Error::invalid(text!("{name}: {why}", name, why = error.message)))?;
-        Scripts::of(&self.driver).run_script(name, &model.lines.join("\n")).await?;
+        script::run(&self.driver, name, &model.lines.join("\n")).await?;
         let (tables, items) = (model.tables.len(), model.items);
         Ok(match &model.refused[..] {
             [] => text!(
@@ -269,12 +267,11 @@ impl Files {
         if !self.is_looking(number) {
             return Ok(String::new());
         }
-        self.state.borrow_mut().looking = None;
+        self.store.reduce_mut(|files| files.looking = None);
         let notice = recording.show(&mut self.driver.session_mut()).unwrap_or_default();
         if may_close && notice.is_empty() {
             self.driver.open(Destination::Tab(history::EVENTS));
         }
-        self.driver.redraw();
         Ok(text!("Opened the recording {name}. {notice}", name, notice))
     }
 
@@ -325,10 +322,11 @@ impl Files {
         let described = described.filter(|it| it.is_named).map(|it| it.schema.name.as_str().into());
         let table = options.table.clone().or(table).or(in_file).or(described);
         let table = table.map_or_else(|| table_name(&without_accents(&own_name)), String::from);
-        let earlier = self.state(|state| state.chosen.clone());
-        let entries = earlier.map(|earlier| Rc::clone(&earlier.entries)).unwrap_or_default();
-        let chosen = Chosen { files, options, name, table, preview, tables, entries, number };
-        self.state.borrow_mut().chosen = Some(Rc::new(chosen));
+        if self.state(|state| state.chosen.is_none()) {
+            self.driver.local_store().set(Entries::default());
+        }
+        let chosen = Chosen { files, options, name, table, preview, tables, number };
+        self.store.reduce_mut(|files| files.chosen = Some(Rc::new(chosen)));
         Ok(())
     }
 
@@ -340,13 +338,12 @@ impl Files {
         name: &str,
     ) -> Result<Option<(Preview, u32)>> {
         let bytes = files.iter().map(|given| given.file.size()).sum();
-        let number = self.begin_looking(name, bytes);
         // Until it is over, an older preview cannot be imported.
-        self.driver.redraw();
+        let number = self.begin_looking(name, bytes);
         let read = self.survey_all(files, options, number).await;
         let is_here = self.is_looking(number);
         if is_here {
-            self.state.borrow_mut().looking = None;
+            self.store.reduce_mut(|files| files.looking = None);
         }
         let preview = read?;
         if is_here && preview.survey.items == 0 {
@@ -404,18 +401,14 @@ impl Files {
     /// Shows that files are being read. Returns the number by which [`Files::is_looking`] knows
     /// them.
     fn begin_looking(&self, name: &str, bytes: u64) -> u32 {
-        let mut files = self.state.borrow_mut();
-        files.count += 1;
-        let number = files.count;
-        files.looking = Some(Looking { name: name.to_owned(), bytes, read: 0, number });
+        let number = self.next_number();
+        let looking = Looking { name: name.to_owned(), bytes, read: 0, number };
+        self.store.reduce_mut(|files| files.looking = Some(looking));
         number
     }
 
     fn has_read(self: &Rc<Self>, read: u64) {
-        if let Some(looking) = &mut self.state.borrow_mut().looking {
-            looking.read = read;
-        }
-        self.driver.redraw();
+        self.store.reduce_mut(|files| files.looking.iter_mut().for_each(|it| it.read = read));
     }
 
     fn is_looking(&self, number: u32) -> bool {
@@ -424,10 +417,7 @@ impl Files {
 
     /// Closes the chosen files without importing them, or stops reading them.
     pub fn put_file_away(self: &Rc<Self>) {
-        let mut files = self.state.borrow_mut();
-        (files.chosen, files.looking) = (None, None);
-        drop(files);
-        self.driver.redraw();
+        self.store.reduce_mut(|files| (files.chosen, files.looking) = (None, None));
     }
 }
 

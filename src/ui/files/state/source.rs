@@ -20,15 +20,12 @@ const LARGE: u64 = 1 << 20;
 const PIECE: u64 = 64 << 10;
 
 /// The source of a file's rows. With a worker, `pieces` is the fallback if it fails.
-#[derive(Default)]
 pub enum Source {
     Worker {
         worker: PageWorker,
         pieces: Rc<Pieces>,
     },
     Pieces(Rc<Pieces>),
-    #[default]
-    Gone,
 }
 
 /// A file that the page reads piece by piece.
@@ -107,7 +104,6 @@ impl Source {
                     files.take_batch(number, batch);
                 });
             }
-            Self::Gone => {}
         }
     }
 

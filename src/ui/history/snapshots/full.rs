@@ -5,7 +5,7 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use super::Report;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::history::snapshots::Snapshots;
 use crate::ui::platform;
 use crate::ui::widgets::fields::edit;
@@ -16,7 +16,8 @@ use ringscope_page::text;
 
 #[autoprops]
 #[component]
-pub fn Full(homeless: &UnsavedSnapshot, listed: &Listed, driver: &Handle, report: &Report) -> Html {
+pub fn Full(homeless: &UnsavedSnapshot, listed: &Listed, report: &Report) -> Html {
+    let driver = &use_driver();
     let lacks = homeless.lacks;
     let chosen = use_state(|| choose_to_delete(&listed.entries, lacks).unwrap_or_default());
     let is_chosen = |entry: &&SnapshotEntry| chosen.contains(&entry.id);

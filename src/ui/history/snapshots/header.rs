@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::Snapshots;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::history::SnapshotNotice;
 use crate::ui::widgets::hooks::use_flag;
-use crate::ui::widgets::{PanelProps, popovers};
+use crate::ui::widgets::{use_panel, PanelProps, popovers};
 use ringscope_page::address::Destination;
 use ringscope_page::history::SNAPSHOTS;
 use ringscope_page::history::snapshots::{SnapshotEntry, ago};
@@ -18,7 +18,8 @@ const LISTED: usize = 5;
 
 #[component]
 pub fn InHeader(props: &PanelProps) -> Html {
-    let (driver, is_open) = (&props.driver, use_flag(false));
+    let panel = &use_panel(props);
+    let (driver, is_open) = (&panel.driver, use_flag(false));
     let entries = &Snapshots::of(driver).state().listed.entries;
     let toggled = is_open.setter();
     let ontoggle = move |event: Event| {

@@ -12,9 +12,9 @@ use gloo::file::File;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::platform;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::fields::{chosen_files, problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
 use full::Full;
@@ -38,6 +38,7 @@ type Report = Callback<Result<String, String>>;
 
 #[component]
 pub fn SnapshotsPanel(props: &PanelProps) -> Html {
+    let panel = &use_panel(props);
     let name = use_text("");
     let (result, error) = (use_text(""), use_message());
     let report = {
@@ -48,7 +49,7 @@ pub fn SnapshotsPanel(props: &PanelProps) -> Html {
         })
     };
     let take = {
-        let (driver, name, report) = (props.driver.clone(), name.clone(), report.clone());
+        let (driver, name, report) = (panel.driver.clone(), name.clone(), report.clone());
         Callback::from(move |_: SubmitEvent| {
             // Without room for it, the snapshot waits in memory. The section for that reports it.
             let taken = Snapshots::of(&driver).take_snapshot(&name);
@@ -58,9 +59,9 @@ pub fn SnapshotsPanel(props: &PanelProps) -> Html {
             })));
         })
     };
-    let driver = &props.driver;
+    let driver = &panel.driver;
     let shelf = &Snapshots::of(driver).state();
-    use_ticks(!props.is_hidden && !shelf.listed.entries.is_empty());
+    let now_ms = use_clock(!panel.is_hidden && !shelf.listed.entries.is_empty());
     use_effect_with(shelf.deleted.clone(), |deleted| {
         // The button that had the focus is gone: move the focus to the one that undoes the
         // deletion.
@@ -83,11 +84,11 @@ pub fn SnapshotsPanel(props: &PanelProps) -> Html {
             { undo(shelf, driver, &report) }
             if let Some(homeless) = &shelf.homeless {
                 <Full key={homeless.entry.id.clone()} homeless={homeless.clone()}
-                    listed={shelf.listed.clone()} driver={driver.clone()} report={report.clone()} />
+                    listed={shelf.listed.clone()} report={report.clone()} />
             }
-            { list(shelf, driver, &report) }
+            { list(shelf, now_ms, &report) }
             { room(&shelf.listed) }
-            <ScheduleForm schedule={shelf.schedule.clone()} driver={driver.clone()} />
+            <ScheduleForm schedule={shelf.schedule.clone()} />
             <div class="buttons">{ import(driver, report) }</div>
         </>
     }
@@ -109,14 +110,15 @@ fn notice(listed: &Listed) -> Html {
     html! { <p class="notice" id="storage-notice">{ words }</p> }
 }
 
-/// Draws the panel again at intervals while `ticks` is true, to update the ages of snapshots.
+/// Returns the date, for the ages of snapshots. While `ticks` is true, the panel follows it.
 #[hook]
-fn use_ticks(ticks: bool) {
-    let update = use_force_update();
+fn use_clock(ticks: bool) -> u64 {
+    let last_tick = use_state(|| 0.0).setter();
     use_effect_with(ticks, move |ticks| {
-        let ticker = ticks.then(|| Interval::new(TICK_MS, move || update.force_update()));
+        let ticker = ticks.then(|| Interval::new(TICK_MS, move || last_tick.set(js_sys::Date::now())));
         move || drop(ticker)
     });
+    js_sys::Date::now() as u64
 }
 
 /// Shows the last deletion and the last restore, with buttons that undo them.
@@ -157,7 +159,7 @@ fn undo(shelf: &SnapshotsState, driver: &Handle, report: &Report) -> Html {
     }
 }
 
-fn list(shelf: &SnapshotsState, driver: &Handle, report: &Report) -> Html {
+fn list(shelf: &SnapshotsState, now_ms: u64, report: &Report) -> Html {
     let entries = &shelf.listed.entries;
     if entries.is_empty() {
         return html! {
@@ -167,11 +169,10 @@ fn list(shelf: &SnapshotsState, driver: &Handle, report: &Report) -> Html {
             </p>
         };
     }
-    let now_ms = js_sys::Date::now() as u64;
     let rows = entries.iter().map(|entry| {
         html! {
             <SnapshotRow key={entry.id.clone()} entry={entry.clone()}
-                ago={ago(now_ms, entry.taken_ms)} driver={driver.clone()}
+                ago={ago(now_ms, entry.taken_ms)}
                 report={report.clone()} />
         }
     });

@@ -8,7 +8,7 @@ use yew_autoprops::autoprops;
 
 use super::Report;
 use crate::base::tenths;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service, Handle};
 use crate::ui::history::snapshots::Snapshots;
 use crate::ui::widgets::with_nodes;
 use ringscope_page::drawing::geometry::Point;
@@ -23,9 +23,9 @@ pub fn SnapshotRow(
     entry: &SnapshotEntry,
     /// How long ago it was taken, in words.
     ago: &String,
-    driver: &Handle,
     report: &Report,
 ) -> Html {
+    let driver = &use_driver();
     let doing = |act: fn(&Handle, &SnapshotEntry) -> crate::base::Result<String>| {
         let (entry, driver, report) = (entry.clone(), driver.clone(), report.clone());
         move |_: MouseEvent| report.emit(act(&driver, &entry).map_err(|error| error.message))

@@ -5,7 +5,7 @@ use yew_autoprops::autoprops;
 
 use crate::base::{Error, Result};
 use crate::scenario::Line;
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver};
 use crate::ui::widgets::fields::{attempt, problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
 use ringscope_page::history::snapshots::Scheduled;
@@ -13,7 +13,8 @@ use ringscope_page::text;
 
 #[autoprops]
 #[component]
-pub fn ScheduleForm(schedule: &Option<Scheduled>, driver: &Handle) -> Html {
+pub fn ScheduleForm(schedule: &Option<Scheduled>) -> Html {
+    let driver = &use_driver();
     let (every, keep, error) = (use_text("10s"), use_text("5"), use_message());
     let start = attempt(driver, command(&every, &keep), &error);
     let off = Line::Snapshots { switch: Some("off".to_owned()), every: None, keep: None };

@@ -12,11 +12,12 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo::events::EventListener;
+use yewdux::{Dispatch, Store};
 
 use crate::base::{Error, Result};
 use crate::scenario::{ActiveSchedule, Schedule, scheduled_name};
 use crate::sim::World;
-use crate::ui::driver::{Access, Feature};
+use crate::ui::driver::{Routine, Access, Service};
 use crate::ui::platform;
 use ringscope_page::history::snapshots::entry::About;
 use ringscope_page::history::snapshots::restoring::restore;
@@ -56,17 +57,20 @@ pub struct Snapshots {
     /// unique across tabs.
     tab: u32,
     taken: Cell<u32>,
-    /// What the panel shows, with the list of stored snapshots as it was last read. Reading the
-    /// storage is too slow to do after every event.
-    state: RefCell<Rc<SnapshotsState>>,
+    shelf: Dispatch<Shelf>,
 }
 
-impl Feature for Snapshots {
+/// What the panel shows, with the list of stored snapshots as it was last read. Reading the storage is too
+/// slow to do after every event.
+#[derive(Default, PartialEq, Store)]
+struct Shelf(Rc<SnapshotsState>);
+
+impl Service for Snapshots {
     fn new(driver: Access) -> Self {
         let handle = driver.clone();
         // Another tab has changed the storage.
         EventListener::new(&platform::window(), "storage", move |_| {
-            Self::of(&handle).look_into_store()
+            Self::of(&handle).refresh()
         })
         .forget();
         let store: Box<dyn SnapshotStore> = match platform::local_storage() {
@@ -74,9 +78,10 @@ impl Feature for Snapshots {
             None => Box::new(MemoryStore::default()),
         };
         let state = SnapshotsState { listed: store.list(), ..SnapshotsState::default() };
+        driver.init_store(|| Shelf(Rc::new(state)));
         Self {
+            shelf: driver.store(),
             driver,
-            state: RefCell::new(Rc::new(state)),
             store: RefCell::new(store),
             waiting: RefCell::default(),
             deleted: RefCell::default(),
@@ -89,6 +94,12 @@ impl Feature for Snapshots {
         }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+}
+
+impl Routine for Snapshots {
     fn proceed(self: Rc<Self>) {
         if self.schedule.borrow().is_some() {
             self.take_if_due();
@@ -130,6 +141,7 @@ impl Snapshots {
         deleted.drain(..too_many);
     }
 
+    /// Reads the list of snapshots again after the storage changed, in this tab or another.
     fn refresh(&self) {
         let listed = self.store.borrow().list();
         let is_there = |id: &String| listed.entries.iter().any(|entry| entry.id == *id);
@@ -147,23 +159,17 @@ impl Snapshots {
             kept: self.scheduled.borrow().len(),
             paused: self.paused.borrow().clone(),
         });
-        self.state.replace(Rc::new(SnapshotsState {
+        self.shelf.set(Shelf(Rc::new(SnapshotsState {
             listed,
             homeless: first,
             deleted: self.deleted.borrow().last().map(|(entry, _)| entry.name.clone()),
             schedule: scheduled,
-        }));
+        })));
     }
 
     /// The state that the panel shows.
     pub fn state(&self) -> Rc<SnapshotsState> {
-        Rc::clone(&self.state.borrow())
-    }
-
-    /// Reads the list of snapshots again after the storage changed, in this tab or another.
-    pub fn look_into_store(self: &Rc<Self>) {
-        self.refresh();
-        self.driver.redraw();
+        Rc::clone(&self.shelf.get().0)
     }
 
     fn capture(&self, name: &str) -> Taken {
@@ -191,13 +197,13 @@ impl Snapshots {
     }
 
     /// Saves a snapshot. If it does not fit, it waits in memory.
-    fn keep(self: &Rc<Self>, taken: Taken) -> Result<SnapshotEntry> {
+    fn keep(&self, taken: Taken) -> Result<SnapshotEntry> {
         let result = self.put(&taken);
         let entry = taken.0.clone();
         if let Err(error) = &result {
             self.waiting.borrow_mut().push((taken, error.message.clone()));
         }
-        self.look_into_store();
+        self.refresh();
         result.map(|()| entry).map_err(|error| {
             Error::refused(text!(
                 "{error}. The new snapshot stays in memory until you close this tab: under History → \
@@ -211,19 +217,19 @@ impl Snapshots {
     ///
     /// # Errors
     /// If there is no room for it. The snapshot then waits in memory.
-    pub fn take_snapshot(self: &Rc<Self>, name: &str) -> Result<SnapshotEntry> {
+    pub fn take_snapshot(&self, name: &str) -> Result<SnapshotEntry> {
         self.keep(self.capture(name))
     }
 
     /// Returns the bytes of a stored or a waiting snapshot. On an error, the list is read again, since
     /// another tab may have deleted it.
-    fn kept_bytes(self: &Rc<Self>, id: &str) -> Result<Vec<u8>> {
+    fn kept_bytes(&self, id: &str) -> Result<Vec<u8>> {
         if let Some(((_, bytes), _)) = self.waiting.borrow().iter().find(|((it, _), _)| it.id == id)
         {
             return Ok(bytes.clone());
         }
         let bytes = self.store.borrow().get(id);
-        bytes.inspect_err(|_| self.look_into_store())
+        bytes.inspect_err(|_| self.refresh())
     }
 
     /// Restores a snapshot on a branch with its name; the previous run stays. Returns what has changed,
@@ -231,15 +237,14 @@ impl Snapshots {
     ///
     /// # Errors
     /// If the snapshot is gone, damaged, or does not match its entry.
-    pub fn restore_for_reader(self: &Rc<Self>, entry: &SnapshotEntry) -> Result<String> {
+    pub fn restore_for_reader(&self, entry: &SnapshotEntry) -> Result<String> {
         let (world, notice) = self.open(entry)?;
         let words = restore(&mut self.driver.session_mut(), &entry.name, world);
-        self.driver.redraw();
         Ok(notice.into_iter().fold(words, |words, notice| format!("{words} {notice}")))
     }
 
     /// Returns the cluster of a snapshot, and a notice if it has only the data.
-    fn open(self: &Rc<Self>, entry: &SnapshotEntry) -> Result<(World, Option<String>)> {
+    fn open(&self, entry: &SnapshotEntry) -> Result<(World, Option<String>)> {
         let bytes = self.kept_bytes(&entry.id)?;
         let opened = World::open_up_to(&bytes, MAX_BYTES)?;
         if opened.digest != entry.about.state_digest {
@@ -252,7 +257,7 @@ impl Snapshots {
     }
 
     /// The branch gets a number, by which later commands of a script can name it.
-    fn restore_by_name(self: &Rc<Self>, name: &str) -> Result<()> {
+    fn restore_by_name(&self, name: &str) -> Result<()> {
         let entries = &self.state().listed.entries;
         let entry = entries.iter().find(|entry| entry.name == name).ok_or_else(|| {
             Error::not_found(text!(
@@ -262,7 +267,6 @@ impl Snapshots {
         })?;
         let (world, _) = self.open(entry)?;
         self.driver.session_mut().replace(world);
-        self.driver.redraw();
         Ok(())
     }
 
@@ -271,7 +275,7 @@ impl Snapshots {
     ///
     /// # Errors
     /// If the name is empty, or the storage refuses.
-    pub fn rename_snapshot(self: &Rc<Self>, id: &str, name: &str) -> Result<()> {
+    pub fn rename_snapshot(&self, id: &str, name: &str) -> Result<()> {
         if name.trim().is_empty() {
             return Err(Error::invalid(text!("enter a name for the snapshot")));
         }
@@ -279,7 +283,7 @@ impl Snapshots {
         if renamed.is_ok() {
             self.scheduled.borrow_mut().retain(|scheduled| scheduled != id);
         }
-        self.look_into_store();
+        self.refresh();
         renamed
     }
 
@@ -287,7 +291,7 @@ impl Snapshots {
     ///
     /// # Errors
     /// If the snapshot is gone. A damaged snapshot is deleted without undo.
-    pub fn delete_snapshot(self: &Rc<Self>, id: &str) -> Result<()> {
+    pub fn delete_snapshot(&self, id: &str) -> Result<()> {
         let result = match self.take_out(id) {
             Ok(taken) => {
                 self.forget(taken);
@@ -298,7 +302,7 @@ impl Snapshots {
             }
             Err(error) => Err(error),
         };
-        self.look_into_store();
+        self.refresh();
         result
     }
 
@@ -306,7 +310,7 @@ impl Snapshots {
     ///
     /// # Errors
     /// If there is no room for it. The snapshot then waits in memory.
-    pub fn put_back(self: &Rc<Self>) -> Result<()> {
+    pub fn put_back(&self) -> Result<()> {
         let last = self.deleted.borrow_mut().pop();
         last.map_or(Ok(()), |taken| self.keep(taken).map(drop))
     }
@@ -316,7 +320,7 @@ impl Snapshots {
     ///
     /// # Errors
     /// If the waiting snapshot does not fit.
-    pub fn make_room(self: &Rc<Self>, ids: &[String]) -> Result<()> {
+    pub fn make_room(&self, ids: &[String]) -> Result<()> {
         let Some((taken, _)) = self.waiting.borrow().first().cloned() else {
             return Ok(());
         };
@@ -339,26 +343,26 @@ impl Snapshots {
                 }
             }
         }
-        self.look_into_store();
+        self.refresh();
         result
     }
 
     /// Discards the first waiting snapshot. This can be undone like a deletion.
-    pub fn let_go(self: &Rc<Self>) {
+    pub fn let_go(&self) {
         let mut waiting = self.waiting.borrow_mut();
         if !waiting.is_empty() {
             let (taken, _) = waiting.remove(0);
             self.forget(taken);
         }
         drop(waiting);
-        self.look_into_store();
+        self.refresh();
     }
 
     /// Saves a stored or a waiting snapshot as a file. Returns the file's name.
     ///
     /// # Errors
     /// If the snapshot is gone, or the browser refuses to save.
-    pub fn export_snapshot(self: &Rc<Self>, entry: &SnapshotEntry) -> Result<String> {
+    pub fn export_snapshot(&self, entry: &SnapshotEntry) -> Result<String> {
         let bytes = self.kept_bytes(&entry.id)?;
         let plain = |c: char| if c.is_alphanumeric() { c } else { '-' };
         let name: String = entry.name.chars().map(plain).collect();
@@ -370,7 +374,7 @@ impl Snapshots {
     ///
     /// # Errors
     /// If the file is no snapshot, is damaged, or does not fit.
-    pub fn import_snapshot(self: &Rc<Self>, name: &str, bytes: &[u8]) -> Result<Option<String>> {
+    pub fn import_snapshot(&self, name: &str, bytes: &[u8]) -> Result<Option<String>> {
         let opened = World::open_up_to(bytes, MAX_BYTES)?;
         let name = name.trim_end_matches(".ringscope");
         let about = About::of_world(&opened.world, opened.summary());
@@ -379,7 +383,7 @@ impl Snapshots {
     }
 
     /// Takes snapshots on this schedule, or stops. When a schedule ends, its snapshots stay.
-    fn schedule(self: &Rc<Self>, schedule: Option<Schedule>) {
+    fn schedule(&self, schedule: Option<Schedule>) {
         let active = schedule
             .map(|schedule| ActiveSchedule::begin(schedule, self.driver.session().history()));
         if active.is_none() {
@@ -387,11 +391,11 @@ impl Snapshots {
         }
         self.schedule.replace(active);
         self.paused.replace(None);
-        self.look_into_store();
+        self.refresh();
     }
 
     /// Takes a snapshot if the schedule says so. This reads the world and does not change it.
-    fn take_if_due(self: &Rc<Self>) {
+    fn take_if_due(&self) {
         let silent_ms = platform::clock_ms() - self.scheduled_ms.get();
         if self.paused.borrow().is_some() || silent_ms < SCHEDULE_RESTS_MS {
             return;
@@ -417,7 +421,6 @@ impl Snapshots {
         }
         self.scheduled_ms.set(platform::clock_ms());
         self.refresh();
-        self.driver.redraw_soon();
     }
 
     /// Deletes the oldest scheduled snapshots beyond the number that the schedule keeps.

@@ -1,9 +1,10 @@
 //! The parts of the map for lecturers: a chapter as a link, an embed or homework, and their own lessons.
 
+use crate::ui::widgets::hooks::use_part;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::lessons::Handover;
 use crate::ui::lessons::list::{CustomLesson, open_tab};
 use crate::ui::platform::parts::part;
@@ -20,22 +21,14 @@ part!(COPIES: fn(&str) -> Html = copies, in share);
 
 #[autoprops]
 #[component]
-pub fn ShareChapter(name: &String, driver: &Handle) -> Html {
+pub fn ShareChapter(name: &String) -> Html {
+    let driver = &use_driver();
     let is_open = use_state_eq(|| false);
     let (setter, was_open) = (is_open.setter(), *is_open);
     let toggle = move |_| setter.set(!was_open);
-    // Nothing else draws this component again when the code arrives.
-    let redraw = use_force_update();
-    use_effect_with(*is_open, move |&is_open| {
-        wasm_bindgen_futures::spawn_local(async move {
-            if is_open {
-                let _ = COPIES.load().await;
-                redraw.force_update();
-            }
-        });
-    });
+    let copies = use_part(&COPIES, *is_open);
     let chapter = name.clone();
-    let assign = driver.on_click(move |driver| Handover::of(driver).assign(&chapter));
+    let assign = driver.on_click(move |driver| Handover::assign(driver, &chapter));
     html! {
         <>
             <p class="chapter-tools">
@@ -45,7 +38,7 @@ pub fn ShareChapter(name: &String, driver: &Handle) -> Html {
                 <button type="button" class="link" id={format!("assign-{name}")} onclick={assign}>{ text!("Set as homework") }</button>
             </p>
             if *is_open {
-                <div class="chapter-copies">{ COPIES.get().map_or_else(|| widgets::missing(&COPIES, driver), |it| it(name)) }</div>
+                <div class="chapter-copies">{ copies.map_or_else(|| widgets::missing(&COPIES, driver), |it| it(name)) }</div>
             }
         </>
     }
@@ -79,7 +72,7 @@ pub fn tools(driver: &Handle) -> Html {
                 </div>
                 { manual::named(help::TEACHING, text!("Guide for lecturers"), "help") }
             </section>
-            <CustomLesson driver={driver.clone()} />
+            <CustomLesson />
         </div>
     }
 }

@@ -1,16 +1,15 @@
 //! The map of the course: its chapters with the reader's progress, and Continue.
 
-use std::rc::Rc;
 
 use yew::prelude::*;
 
 use super::lecturers::{ShareChapter, tools};
 use super::{Index, open, progress_file};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Service, Handle};
 use crate::ui::host::controls;
 use crate::ui::lessons::Lessons;
 use crate::ui::lessons::list::open_tab;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::stars::stars;
 use crate::ui::{platform, practice};
 use ringscope_course::chapters::progress::{self, Progress, Standing};
@@ -24,30 +23,30 @@ use ringscope_page::{data, text};
 /// The map on a screen of its own.
 #[component]
 pub fn Screen(props: &PanelProps) -> Html {
-    let (index, lessons) = (Index::of(&props.driver), Lessons::of(&props.driver));
-    use_effect_with(props.is_hidden, move |is_hidden| {
+    let panel = &use_panel(props);
+    let (driver, lessons) = (panel.driver.clone(), Lessons::of(&panel.driver));
+    use_effect_with(panel.is_hidden, move |is_hidden| {
         if !is_hidden {
-            index.prefetch();
+            Index::prefetch(&driver);
         }
     });
-    let is_hidden = props.is_hidden;
+    let is_hidden = panel.is_hidden;
     use_effect(move || {
         if !is_hidden && let Some(id) = lessons.lesson_focus() {
             platform::focus(&id);
         }
     });
-    html! { if !is_hidden { { map(&props.driver) } } }
+    html! { if !is_hidden { { map(&panel.driver) } } }
 }
 
 pub fn map(driver: &Handle) -> Html {
-    let index = Index::of(driver);
-    let fetched = index.fetched.borrow().as_ref().map(|it| it.1.clone());
+    let fetched = driver.get::<Index>().fetched.as_ref().map(|it| it.1.clone());
     match fetched {
         None => html! { <p class="hint">{ text!("Loading lessons…") }</p> },
         Some(Err(error)) => html! {
             <div class="problem" role="alert">
                 <p>{ error.message }</p>
-                <button onclick={move |_| Rc::clone(&index).prefetch()}>{ text!("Try again") }</button>
+                <button onclick={driver.on_click(Index::prefetch)}>{ text!("Try again") }</button>
             </div>
         },
         Some(Ok(course)) => chapters(&course, driver),
@@ -161,7 +160,7 @@ impl Map<'_> {
                 </summary>
                 <ol class="unmarked">{ for chapter.entries.iter().map(|entry| self.card(entry)) }</ol>
                 { self.exercises(chapter) }
-                if !self.is_alone { <ShareChapter name={chapter.name.clone()} driver={self.driver.clone()} /> }
+                if !self.is_alone { <ShareChapter name={chapter.name.clone()} /> }
             </details>
         }
     }

@@ -4,7 +4,6 @@ mod lecturers;
 mod map;
 mod progress_file;
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
@@ -15,7 +14,7 @@ pub use progress_file::LOAD_PROGRESS;
 
 use super::{Handover, open_by_name};
 use crate::base::Result;
-use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::driver::{large_store, Handle};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::widgets::Draw;
@@ -27,55 +26,51 @@ use ringscope_page::learn::LESSONS;
 use ringscope_page::text;
 use ringscope_page::text::language;
 
-part!(pub PANEL: Draw = |props| html! { <map::Screen ..props.clone() /> }, in lessons);
+part!(pub PANEL: Draw = |panel| html! { <map::Screen ..panel.props() /> }, in lessons);
 
 /// A language, and the course in it or the reason why that could not be fetched.
 type Fetched = (&'static str, Result<Rc<Course>>);
 
 /// The index of all that comes with the page.
+#[derive(Clone, Default)]
 pub struct Index {
-    driver: Access,
-    fetched: RefCell<Option<Fetched>>,
+    fetched: Option<Fetched>,
     /// The result of the last action on the file of progress.
-    outcome: RefCell<Option<Result<String>>>,
+    outcome: Option<Result<String>>,
 }
 
-impl Feature for Index {
-    fn new(driver: Access) -> Self {
-        Self { driver, fetched: RefCell::default(), outcome: RefCell::default() }
-    }
-}
+large_store!(Index);
 
 impl Index {
     /// Returns the course, if it has been fetched.
-    pub fn course(&self) -> Option<Rc<Course>> {
-        self.fetched.borrow().as_ref()?.1.clone().ok()
+    pub fn course(driver: &Handle) -> Option<Rc<Course>> {
+        driver.get::<Self>().fetched.as_ref()?.1.clone().ok()
     }
 
     /// Returns the course in the page's language, and first fetches it if necessary.
     ///
     /// # Errors
     /// If it cannot be fetched. The next call tries again.
-    pub async fn fetch(&self) -> Result<Rc<Course>> {
-        let code = text::language();
-        if let Some((_, Ok(course))) = self.fetched.borrow().as_ref().filter(|it| it.0 == code) {
+    pub async fn fetch(driver: &Handle) -> Result<Rc<Course>> {
+        let (index, code) = (driver.store::<Self>(), text::language());
+        if let Some((_, Ok(course))) = index.get().fetched.as_ref().filter(|it| it.0 == code) {
             return Ok(Rc::clone(course));
         }
         let english = "lessons";
         let folder = language::named(code).map_or(english, |it| it.lessons);
-        let mut index = platform::fetch_text(&format!("{folder}/index.txt")).await;
-        if index.is_err() && folder != english {
-            index = platform::fetch_text("lessons/index.txt").await;
+        let mut listing = platform::fetch_text(&format!("{folder}/index.txt")).await;
+        if listing.is_err() && folder != english {
+            listing = platform::fetch_text("lessons/index.txt").await;
         }
-        let course = index.map(|text| Rc::new(Course::read(&text)));
-        self.fetched.replace(Some((code, course.clone())));
-        self.driver.redraw_soon();
+        let course = listing.map(|text| Rc::new(Course::read(&text)));
+        index.reduce_mut(|it| it.fetched = Some((code, course.clone())));
         course
     }
 
     /// Begins to fetch the course. The map shows a failure.
-    pub fn prefetch(self: Rc<Self>) {
-        spawn_local(async move { drop(self.fetch().await) });
+    pub fn prefetch(driver: &Handle) {
+        let driver = driver.clone();
+        spawn_local(async move { drop(Self::fetch(&driver).await) });
     }
 }
 
@@ -90,9 +85,9 @@ pub fn open(entry: &Listed, driver: &Handle) {
                 driver.open(Destination::Tab(LESSONS));
             }
         }),
-        Kind::Level { .. } => Handover::of(&driver).build(entry.level(), None),
+        Kind::Level { .. } => Handover::build(&driver, entry.level(), None),
         Kind::Challenge(_) => {
-            Handover::of(&driver).of_course.replace(Some(name));
+            Handover::change(&driver, |it| it.of_course = Some(name));
             driver.open(Destination::ChallengeOfCourse);
         }
     }
@@ -101,7 +96,7 @@ pub fn open(entry: &Listed, driver: &Handle) {
 /// Returns the label and the click handler of the button that leads on from an entry: to the next one of
 /// its chapter, or else to the map. `leave` closes the entry.
 pub fn onward(name: &str, leave: fn(&Handle), driver: &Handle) -> (String, Callback<MouseEvent>) {
-    let next = Index::of(driver).course().and_then(|course| course.after(name).cloned());
+    let next = Index::course(driver).and_then(|course| course.after(name).cloned());
     let label = match &next {
         Some(next) if next.kind == Kind::Lesson => text!("Next: {title}", title = next.title),
         Some(next) => text!("Challenge: {title}", title = next.title),

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::Index;
 use crate::base::{Error, Result};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Handle};
 use crate::ui::platform;
 use crate::ui::platform::parts::{Later, part};
 use crate::ui::widgets::fields::chosen_files;
@@ -45,8 +45,7 @@ async fn load(driver: Handle, chosen: File) {
 }
 
 fn show(driver: &Handle, outcome: Result<String>) {
-    Index::of(driver).outcome.replace(Some(outcome));
-    driver.redraw();
+    driver.store::<Index>().reduce_mut(|it| it.outcome = Some(outcome));
     platform::when_drawn(|| {
         platform::find("#progress-outcome").inspect(platform::scroll_into_view).is_some()
     });
@@ -80,7 +79,7 @@ pub fn buttons(driver: &Handle) -> Html {
 }
 
 pub fn outcome(driver: &Handle) -> Html {
-    let (class, words) = match Index::of(driver).outcome.borrow().clone() {
+    let (class, words) = match driver.get::<Index>().outcome.clone() {
         None => ("aloud", String::new()),
         Some(Ok(words)) => ("hint", words),
         Some(Err(error)) => ("problem", error.message),

@@ -16,7 +16,7 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use crate::sim::ClusterConfig;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::fields::problem;
 use crate::ui::widgets::hooks::{reveal, use_flag};
 use crate::ui::{platform, side_by_side};
@@ -28,20 +28,21 @@ use running::{ComparisonRun, Runs, use_runs};
 
 #[component]
 pub fn ComparePanel(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, is_hidden } = props;
+    let panel = &use_panel(props);
+    let PanelContext { view, is_hidden, .. } = panel;
     let draft = use_state(|| Draft::beside(cluster_of(view)));
     let runs = use_runs();
     let sides = use_state_eq(|| None);
     let shows_all = use_flag(false);
-    let proposed = use_mut_ref(|| (*draft).clone());
+    let proposed = use_state(|| (*draft).clone());
     {
         // Until the reader changes something, the proposal follows the page's cluster.
         let (draft, view) = (draft.clone(), Rc::clone(view));
         use_effect_with(*is_hidden, move |is_hidden| {
             let is_linked = comparison_of_fragment(&platform::fragment()).is_some();
-            if !is_hidden && !is_linked && *proposed.borrow() == *draft {
+            if !is_hidden && !is_linked && *proposed == *draft {
                 let proposal = Draft::beside(cluster_of(&view));
-                proposed.replace(proposal.clone());
+                proposed.set(proposal.clone());
                 draft.set(proposal);
             }
         });
@@ -91,12 +92,12 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
                     { text!("Runs the same workload, seed and faults on each configuration. Your \
                        cluster does not change.") }
                 </p>
-                <side_by_side::Opener draft={draft.clone()} {sides} driver={driver.clone()} />
+                <side_by_side::Opener draft={draft.clone()} {sides} />
                 { form::form(&draft, &shows_all, &runs, action) }
                 { problem("compare-problem", error) }
             </form>
             if let ComparisonRun::Done(finished) = &*state {
-                <results::Results finished={Rc::clone(finished)} driver={driver.clone()}
+                <results::Results finished={Rc::clone(finished)}
                     is_current={finished.draft == *draft} />
             }
         </div>

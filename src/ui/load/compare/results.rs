@@ -1,5 +1,6 @@
 //! The results of a comparison: findings, figures, charts, and copies to take along.
 
+use crate::ui::files::script;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -10,8 +11,7 @@ use crate::base::{Duration, tenths};
 use crate::lab::compare::{Compared, csv, percent, remarks};
 use crate::protocol::Capability;
 use crate::travel::Outcomes;
-use crate::ui::driver::{Feature, Handle};
-use crate::ui::files::script::Scripts;
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::platform;
 use crate::ui::side_by_side::CopyLink;
 use crate::ui::widgets::drawing::{Chart, on_save};
@@ -30,10 +30,10 @@ use ringscope_page::{later, text};
 #[component]
 pub fn Results(
     finished: &Rc<Finished>,
-    driver: &Handle,
     /// Whether the form still describes this comparison.
     is_current: bool,
 ) -> Html {
+    let driver = &use_driver();
     let compared = &finished.compared;
     use_effect_with(Rc::clone(finished), |_| scroll_to_results());
     let sentences: Vec<String> =
@@ -41,7 +41,7 @@ pub fn Results(
     let figure = |(name, draw): (&'static str, chart::Draw)| {
         let finished = Rc::clone(finished);
         let draw = Callback::from(move |width| draw(&finished.compared, width));
-        html! { <Chart {name} {draw} driver={driver.clone()} /> }
+        html! { <Chart {name} {draw} /> }
     };
     let saved = Rc::clone(finished);
     let save_csv = driver.on_click(move |driver| {
@@ -217,7 +217,7 @@ fn open(at: usize, finished: &Rc<Finished>, driver: &Handle) -> Html {
         }
         let name = configuration.name.clone();
         driver.spawn(async move |driver| {
-            Scripts::of(driver).show_example(&name, &scenario).await?;
+            script::show_example(driver, &name, &scenario).await?;
             driver.perform(Action::SetPlaying(stale.is_none()));
             if let Some((request, _)) = stale {
                 driver.select(Some(Selection::Request(request)));

@@ -4,7 +4,7 @@
 mod result;
 mod words;
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell};
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -14,10 +14,10 @@ use crate::base::Result;
 use crate::lab::{Alternative, Anomaly, Finding, Rules, Search};
 use crate::sim::ClusterConfig;
 use crate::travel::BranchId;
-use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::driver::{Handle};
 use crate::ui::platform;
 use crate::ui::platform::background::Background;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::fields::edit;
 use result::result;
 use ringscope_page::load::background::Task;
@@ -28,23 +28,6 @@ use ringscope_page::text::counts::grouped;
 
 /// Number of runs without faults, and of runs with faults.
 const SEEDS: u64 = 10_000;
-
-/// Opens a run that was found.
-struct FoundRun(Access);
-
-impl Feature for FoundRun {
-    fn new(driver: Access) -> Self {
-        Self(driver)
-    }
-}
-
-impl FoundRun {
-    fn show(&self, finding: &Finding, name: &str) -> Result<()> {
-        let shown = find::show(&mut self.0.session_mut(), finding, name);
-        self.0.redraw();
-        shown
-    }
-}
 
 /// The last search.
 #[derive(Clone, PartialEq)]
@@ -68,8 +51,8 @@ struct Own {
 /// State that callbacks change, kept between renderings.
 #[derive(Default)]
 pub(super) struct Shared {
-    background: RefCell<Option<Background>>,
-    own: RefCell<Option<Own>>,
+    background: Cell<Option<Background>>,
+    own: Cell<Option<Own>>,
     /// Whether the tab is hidden now.
     is_hidden: Cell<bool>,
 }
@@ -91,7 +74,7 @@ impl Finder {
 
     /// The reader's own cluster, if the page shows a run that was found.
     fn own(&self) -> Option<Own> {
-        self.shared.own.borrow().filter(|own| self.driver.ask(cursor).cluster == own.found)
+        self.shared.own.get().filter(|own| self.driver.ask(cursor).cluster == own.found)
     }
 
     /// The settings of the reader's own cluster.
@@ -124,7 +107,7 @@ impl Finder {
                 .and_then(|bytes| postcard::from_bytes(&bytes).map_err(|error| error.to_string()));
             finder.show_progress(Progress { report, ..begun.clone() });
         });
-        *self.shared.background.borrow_mut() = Some(Background::start(&task, on_report));
+        self.shared.background.set(Some(Background::start(&task, on_report)));
         platform::focus_when_drawn("find-cancel");
     }
 
@@ -167,9 +150,9 @@ impl Finder {
             let Position { branch, config, .. } = self.driver.ask(cursor);
             Own { branch, config, found: 0 }
         });
-        let shown = FoundRun::of(&self.driver).show(finding, words::name(anomaly));
+        let shown = self.driver.change(|session| find::show(session, finding, words::name(anomaly)));
         let found = self.driver.ask(cursor).cluster;
-        *self.shared.own.borrow_mut() = Some(Own { found, ..own });
+        self.shared.own.set(Some(Own { found, ..own }));
         shown
     }
 }
@@ -182,23 +165,25 @@ impl Progress {
 
 #[component]
 pub fn FindPanel(props: &PanelProps) -> Html {
+    let panel = &use_panel(props);
     let choice = use_state(|| None::<Anomaly>);
     let finder = Finder {
-        driver: props.driver.clone(),
+        driver: panel.driver.clone(),
         shared: use_memo((), |()| Shared::default()),
         progress: use_state(|| None::<Progress>),
     };
-    finder.shared.is_hidden.set(props.is_hidden);
+    finder.shared.is_hidden.set(panel.is_hidden);
     {
-        let (choice, wanted) = (choice.clone(), WantedAnomaly::of(&props.driver));
+        let (choice, wanted) = (choice.clone(), panel.driver.store::<WantedAnomaly>());
         use_effect(move || {
-            if let Some(anomaly) = wanted.take() {
+            if let Some(anomaly) = wanted.get().0 {
+                wanted.set(WantedAnomaly(None));
                 choice.set(Some(anomaly));
                 platform::focus("find-run");
             }
         });
     }
-    if props.is_hidden {
+    if panel.is_hidden {
         return Html::default();
     }
     let progress = &*finder.progress;

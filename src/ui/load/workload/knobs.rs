@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::base::{Error, Result};
 use crate::scenario::{Line, Term};
 use crate::sim::KeyPattern;
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::widgets::fields::{chosen_value, edit, options, typed_value, unlabelled};
 use ringscope_page::session::{Action, cursor};
 use ringscope_page::{later, text};
@@ -93,7 +93,6 @@ const VISIBLE_PER_SECOND: f64 = 4.0;
 pub(super) struct KnobsProps {
     /// The label of the current speed.
     pub speed: &'static str,
-    pub driver: Handle,
     /// The list of the running workloads.
     pub children: Html,
 }
@@ -105,7 +104,7 @@ pub(super) fn Knobs(props: &KnobsProps) -> Html {
     let line = line(&values);
     let rate = values[RATE].trim().parse().unwrap_or(1);
     let hurried = new_speed.setter();
-    let submit = props.driver.on(move |driver, _: SubmitEvent| match &line {
+    let submit = use_driver().on(move |driver, _: SubmitEvent| match &line {
         Ok(line) => {
             driver.begin(line);
             hurried.set(hurry(driver, rate));

@@ -9,7 +9,7 @@ use crate::base::Duration;
 use crate::scenario::Term;
 use crate::sim::{Running, Workload};
 use crate::ui::driver::Handle;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use knobs::Knobs;
 use ringscope_page::session::lines;
 use ringscope_page::text;
@@ -18,11 +18,12 @@ use traffic::Traffic;
 
 #[component]
 pub fn WorkloadPanel(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, is_hidden } = props;
+    let panel = &use_panel(props);
+    let PanelContext { view, driver, is_hidden } = panel;
     html! {
         <>
-            if !is_hidden { <Traffic ..props.clone() /> }
-            <Knobs speed={view.pace.speed.label()} driver={driver.clone()}>
+            if !is_hidden { <Traffic ..panel.props() /> }
+            <Knobs speed={view.pace.speed.label()}>
                 { running_workloads(&view.workloads, driver) }
             </Knobs>
         </>

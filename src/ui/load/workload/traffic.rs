@@ -6,9 +6,9 @@ use yew_autoprops::autoprops;
 use crate::base::tenths;
 use crate::protocol::Capability;
 use crate::protocol::load::Policy;
-use crate::ui::driver::Handle;
+use crate::ui::driver::{use_driver, Handle};
 use crate::ui::load::{bar, charts::without_capacity};
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::drawing::{element, save_button};
 use crate::ui::widgets::hooks::use_size;
 use ringscope_page::drawing::picture::{Offer, Sheet};
@@ -26,7 +26,8 @@ const FILE_SIZE: [f64; 2] = [640.0, 400.0];
 
 #[component]
 pub(super) fn Traffic(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, .. } = props;
+    let panel = &use_panel(props);
+    let PanelContext { view, driver, .. } = panel;
     let _names = view.scene.names.apply();
     let (charts, is_running) =
         (driver.ask(Charts::of).map(std::rc::Rc::new), !view.workloads.is_empty());
@@ -36,11 +37,11 @@ pub(super) fn Traffic(props: &PanelProps) -> Html {
     html! {
         <>
             if !is_running {
-                { start(props) }
+                { start(panel) }
                 { summaries(activity::summaries(&view.metrics)) }
             }
             if let Some(charts) = charts {
-                <Plots draw={Callback::from(move |mut sheet: Sheet| { charts.draw(&mut sheet); sheet })} words={view.headline.words.clone()} driver={driver.clone()} />
+                <Plots draw={Callback::from(move |mut sheet: Sheet| { charts.draw(&mut sheet); sheet })} words={view.headline.words.clone()} />
                 { without_capacity(driver) }
             }
             if is_running {
@@ -62,7 +63,7 @@ pub(super) fn Traffic(props: &PanelProps) -> Html {
     }
 }
 
-fn start(PanelProps { view, driver, .. }: &PanelProps) -> Html {
+fn start(PanelContext { view, driver, .. }: &PanelContext) -> Html {
     let removal = driver.ask(|it: &PageSession| controls::remove_capacity(it.world()));
     let removal = removal.map(|Offer { title, commands }| html! {
         <p class="hint without-capacity">
@@ -120,7 +121,8 @@ fn summaries(all: Vec<String>) -> Html {
 /// The charts, in the height that the style sheet gives them.
 #[autoprops]
 #[component]
-fn Plots(draw: &Callback<Sheet, Sheet>, words: &String, driver: &Handle) -> Html {
+fn Plots(draw: &Callback<Sheet, Sheet>, words: &String) -> Html {
+    let driver = &use_driver();
     let room = use_node_ref();
     let [width, height] = use_size(&room).map(f64::from);
     let width = width.max(200.0);

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::screen::Screen;
 use super::{on, select, travel_to};
 use crate::base::EventSeq;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{use_driver, Service};
 use crate::ui::widgets::fields::edit;
 use crate::ui::widgets::hooks::use_flag;
 use crate::ui::widgets::roving::rove;
@@ -19,7 +19,6 @@ use ringscope_page::text;
 pub struct EventListProps {
     /// A new view updates the list.
     pub view: Rc<View>,
-    pub driver: Handle,
     /// Scrolling this element updates the list as well.
     pub scroller: NodeRef,
 }
@@ -28,15 +27,16 @@ pub struct EventListProps {
 /// its time.
 #[component]
 pub fn EventList(props: &EventListProps) -> Html {
-    let driver = &props.driver;
+    let driver = &use_driver();
     let open = use_flag(false);
     let ontoggle = edit(&open, |open, event: Event| {
         *open = event.target_unchecked_into::<web_sys::Element>().has_attribute("open");
     });
-    let update = use_force_update();
+    let scrolls = use_state(|| 0_u32);
     use_effect_with((*open, props.scroller.clone()), move |(open, scroller)| {
         let scroller = scroller.cast::<web_sys::Element>().filter(|_| *open);
-        let on_scroll_end = move |_: &Event| update.force_update();
+        // The list has the events that are in view.
+        let on_scroll_end = move |_: &Event| scrolls.set(*scrolls + 1);
         let listener =
             scroller.map(|scroller| EventListener::new(&scroller, "scrollend", on_scroll_end));
         move || drop(listener)

@@ -11,9 +11,9 @@ use yew::prelude::*;
 use super::travel_to;
 use crate::base::{EventSeq, RequestId, tenths};
 use crate::protocol::Address;
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Routine, Service, Handle};
 use crate::ui::platform;
-use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::drawing::save_button;
 use crate::ui::widgets::fields::edit;
 use crate::ui::widgets::links::letters;
@@ -46,7 +46,8 @@ struct Tip {
 
 #[component]
 pub fn Everything(props: &PanelProps) -> Html {
-    let PanelProps { view, driver, .. } = props;
+    let panel = &use_panel(props);
+    let PanelContext { view, driver, .. } = panel;
     let _names = view.scene.names.apply();
     let elements = use_memo((), |()| Elements::default());
     let filter = use_state(Filter::default);
@@ -85,7 +86,7 @@ pub fn Everything(props: &PanelProps) -> Html {
                 }
             </div>
             { letters(&view.scene) }
-            <EventList view={view.clone()} driver={driver.clone()} scroller={elements.scroller.clone()} />
+            <EventList view={view.clone()} scroller={elements.scroller.clone()} />
         </div>
     }
 }

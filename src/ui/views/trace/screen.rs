@@ -5,6 +5,7 @@
 //! the whole trace, and paints the visible part. Browsers support elements of up to about ten
 //! million pixels, so a higher trace is scrolled in larger steps.
 
+use std::rc::Rc;
 use std::cell::{Ref, RefCell};
 
 use web_sys::{Element, HtmlCanvasElement};
@@ -14,7 +15,7 @@ use super::canvas::Canvas;
 use crate::base::{EventSeq, VirtualTime, tenths};
 use crate::sim::Event;
 use crate::travel::{BranchId, Events};
-use crate::ui::driver::{Access, Feature};
+use crate::ui::driver::{Routine, Access, Service};
 use crate::ui::platform;
 use crate::ui::widgets::drawing::Saved;
 use ringscope_page::drawing::geometry::Point;
@@ -66,11 +67,17 @@ pub struct Screen {
     shown: RefCell<Option<Shown>>,
 }
 
-impl Feature for Screen {
+impl Service for Screen {
     fn new(driver: Access) -> Self {
         Self { driver, shown: RefCell::new(None) }
     }
 
+    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
+        Some(self)
+    }
+}
+
+impl Routine for Screen {
     fn paint(&self, session: &PageSession) {
         let _names = session.ring_names().apply();
         self.change(|shown| shown.paint(session));

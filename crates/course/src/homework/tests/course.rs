@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::{quorums, solved};
 use crate::homework::{Api, CourseSystem, Point, Student, package};
-use ringscope_page::storage::MemoryTexts;
+use ringscope_page::storage::{SharedStorage, MemoryTexts};
 
 type Values = BTreeMap<String, String>;
 
@@ -33,7 +33,7 @@ impl Moodle {
         }
         values.insert("cmi.core.student_name".into(), "Ada".into());
         let (moodle, player) = (self.clone(), RefCell::new((values.clone(), values)));
-        Box::new(move |function, arguments| {
+        Rc::new(move |function, arguments| {
             let ((values, sent), server) = (&mut *player.borrow_mut(), &mut *moodle.0.borrow_mut());
             match (function, arguments) {
                 ("LMSGetValue", [name]) => return values.get(*name).cloned().unwrap_or_default(),
@@ -61,7 +61,7 @@ impl Moodle {
         self.0.borrow_mut().sessions += 1;
         let now = self.0.borrow().sessions;
         let (course, work) = CourseSystem::open(api, &assignment.title, now).unwrap();
-        let storage = earlier.and_then(|it| it.storage).or(Some(Box::new(MemoryTexts::default())));
+        let storage = earlier.and_then(|it| it.storage).or(Some(SharedStorage::new(MemoryTexts::default())));
         let mut student =
             Student::new((assignment.into(), Default::default()), work, Some(course), storage);
         student.store(false).unwrap();

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::practice::{Exercise, Input, Kind as Skill, Mistake, Move, Reply};
-use ringscope_page::storage::MemoryTexts;
+use ringscope_page::storage::{TextStorage, SharedStorage, MemoryTexts};
 
 const RING: &str = "replicas positions=64 tokens='A:4 B:21,50 C:38' n=2 keys='3 21 40'";
 
@@ -15,7 +15,7 @@ pub(super) fn assigned(lines: &[&str]) -> Assignment {
 pub(super) fn student(assignment: &Assignment, work: Submission) -> Student {
     let mut storage = MemoryTexts::default();
     let id = assignment.open_in(&mut storage, &Home::File);
-    Student::new((Rc::new(assignment.clone()), id), work, None, Some(Box::new(storage)))
+    Student::new((Rc::new(assignment.clone()), id), work, None, Some(SharedStorage::new(storage)))
 }
 
 pub(super) fn named(assignment: &Assignment, name: &str) -> Student {

@@ -2,15 +2,15 @@
 
 use super::{quorums, read};
 use crate::homework::{Assignment, Home, Point, Student, Submission, Task};
-use ringscope_page::storage::{MemoryTexts, TextStorage};
+use ringscope_page::storage::{SharedStorage, MemoryTexts};
 
 /// A browser's storage.
-struct Browser(Option<Box<dyn TextStorage>>);
+struct Browser(Option<SharedStorage>);
 
 impl Browser {
     /// Opens an assignment, gives Ada's first answer unless it is empty, and returns her answer.
     fn answer(&mut self, assignment: &Assignment, home: &Home, answer: &str) -> Option<String> {
-        let id = assignment.open_in(&mut **self.0.as_mut().unwrap(), home);
+        let id = assignment.open_in(self.0.as_mut().unwrap(), home);
         let work = Submission::new(&assignment.title, "Ada");
         let mut student = Student::new((assignment.clone().into(), id), work, None, self.0.take());
         student.store(false).unwrap();
@@ -26,7 +26,7 @@ fn hosted_work_stays_when_a_task_is_added_and_is_not_that_of_another_course() {
     longer.add(Task::new("queue", read("tests/compatibility/0.6.0/lesson.md"))).unwrap();
     let next_week = Assignment { title: "Week 4".into(), ..quorums() };
     for home in [Home::Address, Home::Page] {
-        let mut browser = Browser(Some(Box::<MemoryTexts>::default()));
+        let mut browser = Browser(Some(SharedStorage::new(MemoryTexts::default())));
         browser.answer(&quorums(), &home("https://example.org/db/week"), "7");
         assert_eq!(
             browser.answer(&longer, &home("https://example.org/db/week"), ""),
@@ -34,7 +34,7 @@ fn hosted_work_stays_when_a_task_is_added_and_is_not_that_of_another_course() {
         );
         assert_eq!(browser.answer(&next_week, &home("https://example.org/db/week"), ""), None);
     }
-    let mut browser = Browser(Some(Box::<MemoryTexts>::default()));
+    let mut browser = Browser(Some(SharedStorage::new(MemoryTexts::default())));
     browser.answer(&quorums(), &Home::Address("https://example.org/db/week.json"), "7");
     assert_eq!(
         browser.answer(&quorums(), &Home::Address("https://example.org/ds/week.json"), ""),
@@ -52,10 +52,10 @@ fn work_follows_a_page_that_was_uploaded_again_but_not_another_task_of_the_same_
     for (first, second) in
         [(Home::Page("content/1/"), Home::Page("content/2/")), (Home::File, Home::File)]
     {
-        let mut browser = Browser(Some(Box::<MemoryTexts>::default()));
+        let mut browser = Browser(Some(SharedStorage::new(MemoryTexts::default())));
         browser.answer(&quorums(), &first, "7");
         assert_eq!(browser.answer(&changed("# ", "# Other "), &second, ""), None);
-        let mut browser = Browser(Some(Box::<MemoryTexts>::default()));
+        let mut browser = Browser(Some(SharedStorage::new(MemoryTexts::default())));
         browser.answer(&quorums(), &first, "7");
         assert_eq!(
             browser.answer(&changed("why: ", "why: Corrected. "), &second, ""),

@@ -103,7 +103,7 @@ pub type Recorder = fn(&PageSession, Moment) -> Result<String>;
 type LinePosition = (usize, usize);
 
 /// The command that is running.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct RunningLine {
     position: LinePosition,
     /// Its number in the command history.
@@ -113,6 +113,7 @@ struct RunningLine {
 }
 
 /// A reader's progress in a lesson.
+#[derive(Clone)]
 pub struct LessonProgress {
     pub origin: Origin,
     pub lesson: Rc<Lesson>,

@@ -1,5 +1,7 @@
 //! The items that Find has returned, as a grid.
 
+use std::rc::Rc;
+
 use super::columns::Columns;
 use super::row::{Grid, Row, window};
 use crate::data::tables::Clause;
@@ -11,9 +13,9 @@ use ringscope_engine::data::{Item, TableSchema};
 const COMPARED: usize = 500;
 
 /// The items of all responses so far.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Found {
-    items: Vec<Item>,
+    items: Rc<Vec<Item>>,
     columns: Columns,
     /// The first row in view.
     pub top: usize,
@@ -26,7 +28,7 @@ impl Found {
             self.columns =
                 Columns::new(schema, clauses.iter().map(|it| it.attribute.trim()), items);
         }
-        self.items.extend_from_slice(items);
+        Rc::make_mut(&mut self.items).extend_from_slice(items);
     }
 
     /// Whether the table now has another value for any of the first items, or lacks one.

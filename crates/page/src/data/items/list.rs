@@ -41,8 +41,9 @@ fn revision(session: &PageSession) -> Revision {
 }
 
 /// The table as it was read last.
+#[derive(Clone)]
 struct Reading {
-    catalog: Catalog,
+    catalog: Rc<Catalog>,
     schema: TableSchema,
     revision: Revision,
     clock_ms: f64,
@@ -58,7 +59,7 @@ impl Reading {
     }
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct List {
     filter: Filter,
     /// The first row in view, with its key. That key stays at the top if items come or go above it.
@@ -136,14 +137,14 @@ impl List {
         }
         let reading = self.reading.get_or_insert_with(|| {
             self.page = None;
-            let catalog = Catalog::of(session.world(), schema, &self.filter);
+            let catalog = Rc::new(Catalog::of(session.world(), schema, &self.filter));
             Reading { catalog, schema: schema.clone(), revision, clock_ms }
         });
         self.page.take_if(|page| (page.1, page.2) != (revision, rows));
         if let Some((page, ..)) = &self.page {
             return Rc::clone(page);
         }
-        let Catalog { keys, found, items, differing, copies, columns } = &reading.catalog;
+        let Catalog { keys, found, items, differing, copies, columns } = &*reading.catalog;
         let place = |wanted: &ItemKey| keys.partition_point(|key| key.key() < wanted.key());
         let mut top = self.top.1.as_ref().map_or(self.top.0, place);
         let rows_before = std::mem::replace(&mut self.rows, rows);

@@ -40,7 +40,7 @@ use ringscope_engine::protocol::Answer;
 use ringscope_engine::storage::ItemKey;
 
 /// The list and the form of one table.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct ItemsTab {
     pub draft: Draft,
     pub list: List,
