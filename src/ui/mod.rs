@@ -5,7 +5,7 @@
 //!   component ── action or command ──▶ Driver ──▶ PageSession
 //!       ▲                                │ each animation frame advances virtual time
 //!       ├────────── View, Query ◀────────┤ after an event: virtual DOM, SVG
-//!       └─ a feature's own state ◀───────┘ in each frame: a Service paints, or proceeds
+//!       └────────── stores ◀─────────────┘ in each frame: a Routine paints, or proceeds
 //! ```
 //!
 //! | module | contents |
@@ -20,7 +20,7 @@
 //! | [`saving`] | the reader's clusters in the browser's database |
 //! | [`host`], [`live`] | the page in a frame; the page of `ringscope serve` |
 //! | [`widgets`] | small components that several features use |
-//! | [`driver`] | animation frames, and the way from components to the session |
+//! | [`driver`] | animation frames, the stores, and the way from components to the session |
 //! | [`platform`] | the browser's APIs, and code that loads later |
 
 pub mod build;
@@ -44,6 +44,8 @@ pub mod saving;
 pub mod share;
 pub mod shell;
 pub mod side_by_side;
+#[cfg(test)]
+mod testing;
 pub mod views;
 pub mod why;
 pub mod widgets;

@@ -13,6 +13,8 @@ mod on_demand;
 mod routine;
 mod service;
 mod stores;
+#[cfg(test)]
+mod tests;
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -19,6 +19,8 @@ pub mod result_strip;
 pub mod roving;
 pub mod stars;
 pub mod terms;
+#[cfg(test)]
+mod tests;
 
 pub use panel::{Draw, Fill, PanelContext, PanelProps, PlacePanels, Slot, TabPanel, draw, missing, use_panel};
 pub use present_mode::PresentMode;

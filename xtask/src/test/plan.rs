@@ -100,6 +100,8 @@ pub const STEPS: &[Step] = &[
         .after("page"),
     step("wasm", "determinism in wasm32", Browser, EACH_COMMIT, steps::wasm)
         .with(&[WasmTarget, Chromium]),
+    step("ui", "the driver and the widgets in Chromium", Browser, EACH_COMMIT, steps::ui)
+        .with(&[WasmTarget, Chromium]),
     step("e2e", "each feature's typical use in Chromium", Browser, NORMAL, steps::e2e)
         .with(&[Node, Python, Chromium, ScormSchemas])
         .after("page"),

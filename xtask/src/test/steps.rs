@@ -25,8 +25,10 @@ use std::time::{Duration, UNIX_EPOCH};
 const QUICK_PAGE: &str = "target/test/page";
 /// The variable for the size of sweeps: `tests/sweep/mod.rs`.
 const SWEEPS: &str = "RINGSCOPE_SWEEPS";
-/// The only test that runs in wasm32.
+/// The only test of the engine that runs in wasm32.
 const WASM_TEST: &str = "--test=determinism";
+/// Cargo's options for the unit tests of `src/ui`.
+const UI_TESTS: [&str; 4] = ["--package=ringscope", "--lib", "--target", WASM_TARGET];
 /// Cargo's options for the unit tests of all crates. Those of the engine are in `tests/engine`.
 const UNIT_TESTS: [&str; 5] =
     ["--workspace", "--exclude=xtask*", "--exclude=ringscope-engine", "--lib", "--test=engine"];
@@ -43,7 +45,8 @@ pub fn clippy(project: &Project) -> Result<()> {
     run_command(project.cargo(native).args(deny))?;
     run_command(
         project.cargo(["clippy", "--lib", "--bins", WASM_TEST]).args(page::IN_WASM).args(deny),
-    )
+    )?;
+    run_command(project.cargo(["clippy", "--profile=test"]).args(UI_TESTS).args(deny))
 }
 
 /// Needs no linker, and so no tools of those systems.
@@ -99,8 +102,18 @@ pub fn native_long(project: &Project) -> Result<()> {
 
 /// Runs `crates/scenario/tests/determinism` in a browser.
 pub fn wasm(project: &Project) -> Result<()> {
-    let mut command = project.cargo(["test", "--profile=quick", WASM_TEST]);
-    command.args(page::IN_WASM).envs(setup::browsers());
+    test_in_browser(project, &[&[WASM_TEST][..], &page::IN_WASM].concat())
+}
+
+/// Runs the tests of the driver and the widgets in a browser.
+pub fn ui(project: &Project) -> Result<()> {
+    test_in_browser(project, &UI_TESTS)
+}
+
+fn test_in_browser(project: &Project, arguments: &[&str]) -> Result<()> {
+    let mut command = project.cargo(["test", "--profile=quick"]);
+    command.args(arguments).envs(setup::browsers());
+    command.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", project.at("tests/webdriver.json"));
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", setup::test_runner(project)?);
     // In a browser, even if a test file does not request one: otherwise it would run in Node.
     command.env("WASM_BINDGEN_USE_BROWSER", "1");
