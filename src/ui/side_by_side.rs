@@ -17,13 +17,13 @@ use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::ui::driver::{use_driver};
+use crate::ui::driver::use_driver;
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::views::picture::still;
 use crate::ui::widgets::drawing::save_button;
 use crate::ui::widgets::fields::{chosen_value, options};
-use crate::ui::widgets::hooks::{use_part, use_flag, use_size};
+use crate::ui::widgets::hooks::{use_flag, use_part, use_size};
 
 /// Time for the comparison before the browser may paint again, in milliseconds.
 const SLICE_MS: f64 = 12.0;

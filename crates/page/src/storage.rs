@@ -1,8 +1,8 @@
 //! Texts by key: localStorage in a browser, or memory.
 
-use std::rc::Rc;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use ringscope_engine::base::Result;
 

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::state::{Aside, Build, Open, State};
 use super::task::EDITOR;
 use super::{on, on_open};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::frame::{Back, Header};

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::state::{Build, State};
 use super::{on, problem};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::host::controls;
 use crate::ui::lessons::open_tab;
 use crate::ui::platform;

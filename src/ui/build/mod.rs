@@ -24,10 +24,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::driver::{Service, Handle};
+use super::driver::{Handle, Service};
 use super::platform::parts::{Later, part};
 use super::widgets::frame::{self, Enter, Frame};
-use super::widgets::{use_panel, Draw, Fill, PanelProps};
+use super::widgets::{Draw, Fill, PanelProps, use_panel};
 use crate::base::Result;
 pub use opening::Assigned;
 use ringscope_course::build::playback::Playback;

@@ -111,7 +111,9 @@ impl Build {
         // They are in the same file as this code.
         let _ = (super::PANEL.load().await, super::SLOTS.load().await);
         match Index::fetch(&self.driver).await {
-            Ok(course) => self.store.reduce_mut(|it| it.listed = course.levels().cloned().collect()),
+            Ok(course) => {
+                self.store.reduce_mut(|it| it.listed = course.levels().cloned().collect())
+            }
             Err(error) => return self.leave(Some(error)),
         }
         let own = self.read(|it| {
@@ -269,7 +271,9 @@ impl Build {
     }
 
     fn leave(self: &Rc<Self>, problem: Option<Error>) {
-        self.store.reduce_mut(|state| (state.open, state.problem) = (None, problem.map(|error| error.message)));
+        self.store.reduce_mut(|state| {
+            (state.open, state.problem) = (None, problem.map(|error| error.message))
+        });
         self.stop();
         self.judge.take();
     }

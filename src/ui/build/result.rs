@@ -6,7 +6,7 @@ use super::stage::Stage;
 use super::state::{Aside, Author, Build, Open, State};
 use super::story::Story;
 use super::{asides, head, on, on_open, on_run, problem};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::lessons::markdown;
 use crate::ui::ring::status::sign;
 use crate::ui::widgets::tone_class;

@@ -7,7 +7,7 @@ use yew_autoprops::autoprops;
 
 use super::on_run;
 use crate::base::{NodeId, tenths};
-use crate::ui::driver::{use_driver, Handle};
+use crate::ui::driver::{Handle, use_driver};
 use crate::ui::platform;
 use crate::ui::widgets::hooks::use_size;
 use crate::ui::widgets::tone_class;

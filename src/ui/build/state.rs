@@ -10,7 +10,7 @@ use yew::Callback;
 use yewdux::Dispatch;
 
 use super::judge::Judge;
-use crate::ui::driver::{large_store, OpenActivity, Access, Service};
+use crate::ui::driver::{Access, OpenActivity, Service, large_store};
 use crate::ui::platform;
 use crate::ui::widgets::draft;
 use ringscope_course::build::playback::Playback;

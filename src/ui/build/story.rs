@@ -11,7 +11,7 @@ use super::on_run;
 use super::stage::arrow_head;
 use crate::base::tenths;
 use crate::protocol::Address;
-use crate::ui::driver::{use_driver};
+use crate::ui::driver::use_driver;
 use crate::ui::widgets::hooks::use_size;
 use crate::ui::widgets::tone_class;
 use ringscope_course::build::playback::{Arrow, Playback};

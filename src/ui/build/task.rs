@@ -5,7 +5,7 @@ use yew_autoprops::autoprops;
 
 use super::state::{Aside, Author, Build, Open};
 use super::{on, on_open};
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::host::controls;
 use crate::ui::lessons::markdown;
 use crate::ui::platform;

@@ -9,7 +9,7 @@ use super::state::Open;
 use crate::lab::Attack;
 use crate::lab::challenge::{Challenge, Remedy, Verdict};
 use crate::sim::ClusterConfig;
-use crate::ui::driver::{use_driver, Handle};
+use crate::ui::driver::{Handle, use_driver};
 use crate::ui::widgets::fields::{chosen_value, edit, options, unlabelled};
 use ringscope_course::challenges::trial::Trial;
 use ringscope_course::challenges::{Phase, Play, words};

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::on;
 use super::state::{ChallengeState, Open};
-use crate::ui::driver::{OpenActivity, Handle};
+use crate::ui::driver::{Handle, OpenActivity};
 use crate::ui::host::controls;
 use crate::ui::lessons::Handover;
 use crate::ui::widgets::frame::{Back, Header};

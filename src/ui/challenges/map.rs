@@ -3,9 +3,9 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::problem;
 use super::state::{ChallengeState, Challenges};
-use super::{problem};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::frame;
@@ -33,7 +33,8 @@ pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
     });
     let export = driver.on_click(|driver| {
         let state = driver.get::<ChallengeState>();
-        let table = Record::table(&*platform::text_storage(), state.listed.iter().map(Listed::name));
+        let table =
+            Record::table(&*platform::text_storage(), state.listed.iter().map(Listed::name));
         let _ = platform::save_file("challenges.csv", table.as_bytes());
     });
     let open = driver.on(|driver, file| spawn_local(Challenges::of(driver).open_file(file)));

@@ -15,14 +15,14 @@ mod state;
 
 use yew::prelude::*;
 
-use super::driver::{Service, Handle};
+use super::driver::{Handle, Service};
 use super::lessons::Handover;
 use super::platform;
 use super::platform::parts::{Later, part};
 use super::widgets::frame::{self, Enter, Frame};
 use super::widgets::goals::goal;
 use super::widgets::hooks::reveal;
-use super::widgets::{use_panel, Draw, Fill, PanelContext, PanelProps, Slot};
+use super::widgets::{Draw, Fill, PanelContext, PanelProps, Slot, use_panel};
 use ringscope_page::address::{Activity, Destination};
 use ringscope_page::learn::CHALLENGES;
 use ringscope_page::text;
@@ -47,7 +47,8 @@ part!(
 
 /// Opens the challenge that the course has handed over. If its code cannot be fetched, its tab says so.
 pub fn open_for_course(driver: &Handle) {
-    let (driver, Some(name)) = (driver.clone(), Handover::change(driver, |it| it.of_course.take())) else {
+    let (driver, Some(name)) = (driver.clone(), Handover::change(driver, |it| it.of_course.take()))
+    else {
         return;
     };
     wasm_bindgen_futures::spawn_local(async move {

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::state::{ChallengeState, Challenges, Open};
 use super::{goal, on};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::lessons::course;
 use crate::ui::platform;
 use crate::ui::share::{CopyBlock, local_notice};

@@ -1,7 +1,7 @@
 //! Fetches challenges, keeps the open one in the session, and stores the stars. The address says which
 //! one is open, except in a frame, whose history belongs to its host.
 
-use std::cell::{Cell};
+use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::events::EventListener;
@@ -13,7 +13,7 @@ use yewdux::Dispatch;
 use super::FRAME;
 use crate::base::{Error, Result, joined};
 use crate::lab::challenge::{self, Remedy, Texts};
-use crate::ui::driver::{large_store, OpenActivity, Routine, Access, Service};
+use crate::ui::driver::{Access, OpenActivity, Routine, Service, large_store};
 use crate::ui::lessons::course::Index;
 use crate::ui::lessons::{Handover, OpenTask, open_task_id};
 use crate::ui::platform::background::Background;
@@ -314,7 +314,9 @@ impl Challenges {
         // It is in the same file as this code.
         let _ = super::SLOTS.load().await;
         match Index::fetch(&self.driver).await {
-            Ok(course) => self.store.reduce_mut(|it| it.listed = course.challenges().cloned().collect()),
+            Ok(course) => {
+                self.store.reduce_mut(|it| it.listed = course.challenges().cloned().collect())
+            }
             Err(error) => {
                 self.followed.take();
                 return self.leave(Some(error));
@@ -360,8 +362,7 @@ impl Challenges {
 
     /// Returns to the list, to the course, or to the assignment.
     pub fn close(self: &Rc<Self>) {
-        let home =
-            self.store.get().open.as_ref().and_then(|open| Some(open.task.as_ref()?.home));
+        let home = self.store.get().open.as_ref().and_then(|open| Some(open.task.as_ref()?.home));
         let is_in_course = self.store.reduce_mut(|it| std::mem::take(&mut it.is_in_course));
         let Some(home) = home.or(is_in_course.then_some(COURSE)) else { return self.choose(None) };
         if home == COURSE {

@@ -13,7 +13,7 @@ use crate::ui::widgets::fields::{
     attempt_then, chosen, edit, list, problem, typed_value, unlabelled,
 };
 use crate::ui::widgets::hooks::{use_message, use_text};
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps, popovers};
+use crate::ui::widgets::{PanelContext, PanelProps, popovers, use_panel};
 use ringscope_engine::protocol::{Capability, ReplicationMode};
 use ringscope_page::session::{Action, PageSession, cursor};
 use ringscope_page::{later, text};

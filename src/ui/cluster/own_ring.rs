@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::base::Result;
 use crate::scenario::{parse, quoted};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::platform;
 use crate::ui::share::CopyBlock;
 use crate::ui::views::Views;
@@ -15,7 +15,7 @@ use crate::ui::views::picture::take_offer;
 use crate::ui::widgets::fields::{check, edit, problem, typed, typed_value};
 use crate::ui::widgets::hooks::{use_flag, use_message, use_text};
 use crate::ui::widgets::links::letters;
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps, draft, manual};
+use crate::ui::widgets::{PanelContext, PanelProps, draft, manual, use_panel};
 use ringscope_page::cluster::own_ring::OwnRing;
 use ringscope_page::drawing::picture::Offer;
 use ringscope_page::figure::markup::{Markup, markup_of_ring};

@@ -11,7 +11,7 @@ use crate::base::{Error, Result};
 use crate::protocol::Capability;
 use crate::ring::ChangeStage;
 use crate::scenario::{Line, parse};
-use crate::ui::driver::{use_driver};
+use crate::ui::driver::use_driver;
 use crate::ui::widgets::fields::{chosen, list, node_choices, problem, typed};
 use crate::ui::widgets::hooks::{reveal, use_text};
 use ringscope_page::cluster::ownership::{ChangeInProgress, OwnershipChanges, PlanOf};

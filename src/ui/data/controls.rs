@@ -1,6 +1,5 @@
 //! The fields and buttons of Data's forms.
 
-
 use yew::prelude::*;
 
 use crate::ui::driver::Handle;

@@ -7,7 +7,7 @@ use super::controls::{button, input, offer, remove, select, types};
 use super::{Start, no_tables, use_attributes};
 use crate::data::{IndexSchema, KeyAttribute, KeyKind, Projected, TableName, TableSchema};
 use crate::ui::driver::Handle;
-use crate::ui::widgets::{use_panel, PanelProps};
+use crate::ui::widgets::{PanelProps, use_panel};
 use ringscope_page::data::lag::{IndexLag, RegionLag, can_skip_backfill, skip_backfill};
 use ringscope_page::data::table::{
     KEY_KINDS, add_index, current_table, delete_index, guess_key_kind,
@@ -115,8 +115,10 @@ fn of_known_attributes(
     let mut others = vec![("", text!("none"))];
     others.extend(names.iter().filter(|(name, _)| **name != *partition.name));
     let choice = |at: usize, id, label: &str, names| {
-        let (name, set) =
-            (keys.get(at).map_or("", |key| &key.name), edit(chosen, move |all, name| all[at] = name));
+        let (name, set) = (
+            keys.get(at).map_or("", |key| &key.name),
+            edit(chosen, move |all, name| all[at] = name),
+        );
         html! { <label>{ label }{ select(id, label, name, names, set) }</label> }
     };
     let reset = edit(chosen, |chosen, ()| *chosen = Default::default());
@@ -132,7 +134,11 @@ fn of_known_attributes(
 }
 
 /// The form for a table whose items have no other attribute yet.
-fn of_typed_attributes(schema: &TableSchema, typed: &UseStateHandle<TypedKeys>, driver: &Handle) -> Html {
+fn of_typed_attributes(
+    schema: &TableSchema,
+    typed: &UseStateHandle<TypedKeys>,
+    driver: &Handle,
+) -> Html {
     let texts = (**typed).clone();
     let known = |name: &str| schema.key_attributes().find(|it| *it.name == *name).map(|it| it.kind);
     let keys = texts.each_ref().map(|(name, kind)| {

@@ -13,7 +13,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::Store;
 
-use super::driver::{Handle};
+use super::driver::Handle;
 use super::platform::parts::part;
 use super::widgets::{Draw, PanelContext, PlacePanels, TabPanel};
 use crate::data::{IndexSchema, KeyKind, TableName, TableSchema};

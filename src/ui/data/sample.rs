@@ -1,6 +1,5 @@
 //! Loads all airports as sample data, on request and with progress.
 
-
 use crate::ui::driver::Handle;
 use yew::prelude::*;
 use yewdux::Store;
@@ -9,7 +8,7 @@ use crate::base::{Error, Result};
 use crate::ui::platform;
 use crate::ui::widgets::PanelContext;
 use ringscope_page::item_loader::{Loader, SAMPLE};
-use ringscope_page::session::{PageSession, Action};
+use ringscope_page::session::{Action, PageSession};
 use ringscope_page::shell::view::Loading;
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;

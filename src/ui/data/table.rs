@@ -10,8 +10,8 @@ use crate::scenario::Line;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::views::picture::take_offer;
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::fields::{edit, problem};
+use crate::ui::widgets::{PanelContext, PanelProps, use_panel};
 use ringscope_page::address::{Address, Destination, Panel};
 use ringscope_page::data::table::{
     KEY_KINDS, create_table, current_table, delete_table, guess_key_kind, songs,

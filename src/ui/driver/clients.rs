@@ -76,7 +76,11 @@ impl Clients {
                 Err(error) => callback(refusal(error)),
             }
             // Code may send thousands of requests between two frames.
-            if driver.session().is_animating() { driver.update_soon() } else { driver.note_store_change() }
+            if driver.session().is_animating() {
+                driver.update_soon()
+            } else {
+                driver.note_store_change()
+            }
         });
     }
 

@@ -8,8 +8,8 @@ use crate::base::{ClientId, Error, Result};
 use crate::scenario::Line;
 use ringscope_page::address::Place;
 use ringscope_page::learn;
-use ringscope_page::session::{FollowUp, PageSession};
 use ringscope_page::session::on_demand::{Code, not_loaded};
+use ringscope_page::session::{FollowUp, PageSession};
 
 /// Where the last command was started with a button. Its result appears in that place.
 #[derive(Default)]

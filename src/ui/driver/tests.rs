@@ -91,7 +91,8 @@ async fn each_figure_of_a_page_has_its_own_stores() {
 async fn a_component_commands_the_driver_of_its_context() {
     #[component]
     fn Crash() -> Html {
-        html! { <button onclick={use_driver().begins(parse("crash B").unwrap().0)} /> }
+        let onclick = use_driver().begins(parse("crash B").unwrap().0);
+        html! { <button {onclick} /> }
     }
     let driver = driver();
     Mounted::new(&driver, html! { <Crash /> }).await.click("button").await;

@@ -5,15 +5,15 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::{ShownPlayer, Playback};
 use super::ring::{Ring, use_own_driver};
+use super::{Playback, ShownPlayer};
 use crate::base::hundredths;
 use crate::sim::ClusterConfig;
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::views;
 use crate::ui::widgets::hooks::use_size;
 use crate::ui::widgets::rate_slider::rate_slider;
-use crate::ui::widgets::{PanelContext, PAUSE, PLAY, overlap, tone_class};
+use crate::ui::widgets::{PAUSE, PLAY, PanelContext, overlap, tone_class};
 use ringscope_page::figure::{Control, Player, Subject};
 use ringscope_page::load::traffic::controls::Slider;
 use ringscope_page::shell::view::View;
@@ -39,10 +39,7 @@ pub fn Frame() -> Html {
         Subject::Ring | Subject::Nodes => {
             let (scene, label) =
                 (Rc::new(player.scene((*view.scene).clone())), view.headline.words.clone());
-            (
-                html! { <Ring key={player.config().to_string()} {scene} {label} /> },
-                LOWEST_RING,
-            )
+            (html! { <Ring key={player.config().to_string()} {scene} {label} /> }, LOWEST_RING)
         }
         Subject::Quorum => {
             let replicas = view.scene.focus.iter().flat_map(|focus| &focus.replicas);

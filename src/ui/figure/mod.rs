@@ -7,12 +7,12 @@ pub mod ring;
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 use web_sys::Element;
 
-use super::driver::{Driver, Service, Handle};
+use super::driver::{Driver, Handle, Service};
 use super::platform::parts::{Later, part};
 use super::{platform, views};
 use crate::base::Result;
-use crate::ui::driver::{DriverProviderProps, DriverProvider, large_store, Routine, Access};
-use frame::{Frame};
+use crate::ui::driver::{Access, DriverProvider, DriverProviderProps, Routine, large_store};
+use frame::Frame;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use ringscope_page::figure::{Control, Figure, Play, Player, Subject};
 use ringscope_page::session::PageSession;
@@ -21,7 +21,7 @@ use ringscope_page::text::{self, language};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
-use yew::{html, NodeRef};
+use yew::{NodeRef, html};
 use yewdux::Dispatch;
 
 part!(MOUNT: fn(Element, String) -> Later<Result<MountedFigure>> = |root, query| Box::pin(mount(root, query)), in figure);
@@ -92,7 +92,8 @@ async fn mount(root: Element, query: String) -> Result<MountedFigure> {
     views::Views::of(&driver).choose(kind);
     // `www/translated.js` changes prototypes, which is no guest's business in another page.
     let _ = root.set_attribute("translate", "no");
-    let props = yew::props!(DriverProviderProps { driver: driver.clone(), children: html! { <Frame /> } });
+    let props =
+        yew::props!(DriverProviderProps { driver: driver.clone(), children: html! { <Frame /> } });
     let app = yew::Renderer::<DriverProvider>::with_root_and_props(root, props).render();
     Ok(MountedFigure {
         driver,
@@ -181,7 +182,8 @@ impl Playback {
     fn play(&self, elapsed_ms: f64) {
         let end_ms = platform::clock_ms() + SLICE_MS;
         let time_left = &mut || platform::clock_ms() < end_ms;
-        let play = |session: &mut _| self.player().borrow_mut().frame(elapsed_ms, session, time_left);
+        let play =
+            |session: &mut _| self.player().borrow_mut().frame(elapsed_ms, session, time_left);
         if self.driver.backstage(play) { self.show() } else { self.driver.paint() }
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::ui::driver::{use_driver, Service, Handle, Shell};
+use crate::ui::driver::{Handle, Service, Shell, use_driver};
 use crate::ui::platform;
 use crate::ui::ring::{RingCanvas, RingPicture};
 use ringscope_page::ring::scene::Scene;

@@ -7,11 +7,11 @@ use web_sys::{DataTransfer, DragEvent};
 use yew::prelude::*;
 
 use super::folder::Dropped;
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::files::state::Files;
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
-use crate::ui::widgets::hooks::{use_part, use_flag};
+use crate::ui::widgets::hooks::{use_flag, use_part};
 use crate::ui::widgets::with_nodes;
 use ringscope_page::address::{Destination, SERVED};
 use ringscope_page::text;

@@ -31,7 +31,9 @@ where
     let entries = use_dispatch::<Entries>();
     let state = use_state(|| {
         let earlier = entries.reduce_mut(|it| entry(it).take());
-        earlier.filter(|it| it.proposed == proposed).map_or_else(|| proposed.clone(), |it| it.entered)
+        earlier
+            .filter(|it| it.proposed == proposed)
+            .map_or_else(|| proposed.clone(), |it| it.entered)
     });
     use_effect_with(Field { proposed, entered: T::clone(&state) }, move |field| {
         entries.reduce_mut(|it| *entry(it) = Some(field.clone()));

@@ -8,7 +8,7 @@ use super::folder::Dropped;
 use super::import_form::ImportForm;
 use super::script::{self, Script};
 use super::state::{Importing, Looking};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::files::state::Files;
 use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::fields::{chosen_files, problem};

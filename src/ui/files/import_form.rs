@@ -9,7 +9,7 @@ use super::import_columns::{ImportColumns, type_name};
 use super::state::{Choice, Chosen};
 use crate::data::{KeyAttribute, TableSchema};
 use crate::files::FixedTypes;
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::files::state::Files;
 use crate::ui::widgets::fields::{check, chosen, chosen_value, list, problem, typed};
 use crate::ui::widgets::hooks::use_message;
@@ -49,7 +49,8 @@ pub fn ImportForm(props: &FormProps) -> Html {
     let table = use_entry(|it| &mut it.table, props.chosen.table.clone());
     let partition = use_entry(|it| &mut it.partition, text_of(Some(preview.proposal.partition)));
     let sort = use_entry(|it| &mut it.sort, text_of(preview.proposal.sort));
-    let (stops, keeps) = (use_entry(|it| &mut it.stops, false), use_entry(|it| &mut it.keeps, false));
+    let (stops, keeps) =
+        (use_entry(|it| &mut it.stops, false), use_entry(|it| &mut it.keeps, false));
     let proposed_numbers = use_memo((), |()| preview.numbers());
     let numbers = use_entry(|it| &mut it.numbers, proposed_numbers.to_vec());
     let error = use_message();

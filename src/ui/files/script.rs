@@ -1,10 +1,9 @@
 //! Scripts: files with commands. A long script runs in slices, with progress, and can be cancelled.
 
-
 use yewdux::Store;
 
 use crate::base::{Error, Result};
-use crate::ui::driver::{Handle, Driver};
+use crate::ui::driver::{Driver, Handle};
 use crate::ui::platform;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::script::commands;
@@ -69,7 +68,8 @@ async fn run_with(
     if running(driver).is_some() {
         return Err(Error::refused(text!("another script is running: cancel it, or wait")));
     }
-    let script = Script { name: name.to_owned(), done: 0, total: commands.len(), is_cancelled: false };
+    let script =
+        Script { name: name.to_owned(), done: 0, total: commands.len(), is_cancelled: false };
     driver.store().set(Running(Some(script)));
     // Playback stops meanwhile. Otherwise time would pass between two slices, and the result
     // would depend on the speed of the computer.
@@ -105,7 +105,12 @@ async fn carry_out(
             time_left = platform::slice(SLICE_MS);
             if running(driver).is_some_and(|it| it.is_cancelled) {
                 let (count, all) = (at + 1, commands.len());
-                return Ok(text!("Cancelled {name}. Commands run: {count} of {all}.", name, count, all));
+                return Ok(text!(
+                    "Cancelled {name}. Commands run: {count} of {all}.",
+                    name,
+                    count,
+                    all
+                ));
             }
         }
     }

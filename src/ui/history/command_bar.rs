@@ -5,13 +5,13 @@ use yew::prelude::*;
 
 use super::snapshots::Snapshots;
 use crate::base::{RequestId, Result};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::fields::{problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
 use crate::ui::widgets::links::letters;
+use crate::ui::widgets::{PanelContext, PanelProps, use_panel};
 use ringscope_page::history::commands::readable_line;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::selection::Selection;

@@ -6,13 +6,12 @@ mod events;
 mod linearizable;
 pub mod snapshots;
 
-
 use yew::prelude::*;
 use yewdux::Store;
 
 pub use command_bar::CommandBar;
 
-use super::driver::{Handle};
+use super::driver::Handle;
 use super::platform::parts::part;
 use super::widgets::{Draw, PlacePanels, TabPanel};
 use crate::base::Duration;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::fields::problem;
-use super::state::{HomeworkState, Homework};
+use super::state::{Homework, HomeworkState};
 use crate::base::Result;
 use crate::ui::platform;
 use crate::ui::practice::{Act, Card, Posed, seed};

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::state::Homework;
 use crate::base::Result;
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::lessons::open_tab;
 use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::fields::{chosen_files, path_of};

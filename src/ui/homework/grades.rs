@@ -11,7 +11,7 @@ use super::sheet::sheet;
 use super::state::Homework;
 use crate::ui::driver::Handle;
 use crate::ui::lessons::markdown;
-use crate::ui::widgets::{use_panel, PanelProps, manual};
+use crate::ui::widgets::{PanelProps, manual, use_panel};
 use ringscope_course::homework::{Content, Gradebook, Kind, Mark, MarkedPoint, Point, Row, score};
 use ringscope_page::help;
 use ringscope_page::learn::GRADE;

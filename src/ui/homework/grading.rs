@@ -5,7 +5,7 @@ use std::rc::Rc;
 use gloo::file::File;
 use yew::Callback;
 
-use super::state::{Received, Homework, HomeworkState, OpenSheet, SLICE_MS, about};
+use super::state::{Homework, HomeworkState, OpenSheet, Received, SLICE_MS, about};
 use crate::base::Result;
 use crate::ui::build::judge::Judge;
 use crate::ui::build::{self, Assigned};
@@ -50,8 +50,7 @@ impl HomeworkState {
 
     /// Returns false if no submission waits.
     fn grade_next(&mut self) -> bool {
-        let Some((book, received)) =
-            self.book.as_mut().zip(self.submissions.get(self.graded))
+        let Some((book, received)) = self.book.as_mut().zip(self.submissions.get(self.graded))
         else {
             return false;
         };
@@ -120,7 +119,8 @@ impl Homework {
             // After a refusal, the earlier sheet must not pass for the new one.
             state.sheet = None;
             let sheet = text.and_then(|it| Sheet::parse(&it)).map_err(|it| about(name, &it))?;
-            state.sheet = Some(OpenSheet { name: name.to_owned(), sheet: sheet.into(), heading: None });
+            state.sheet =
+                Some(OpenSheet { name: name.to_owned(), sheet: sheet.into(), heading: None });
             state.name_students();
             Ok(())
         })
@@ -149,7 +149,8 @@ impl Homework {
     /// Each program gets a worker of its own, so that one that hangs costs only its own task.
     async fn attack(&self, job: &Job) -> Result<()> {
         let on_progress = |runs| {
-            self.store.reduce_mut(|state| state.attack.iter_mut().for_each(|(_, done)| *done = runs));
+            self.store
+                .reduce_mut(|state| state.attack.iter_mut().for_each(|(_, done)| *done = runs));
         };
         let verdict = Judge::start().await?.run(job, LONGEST_GRADING_S, &on_progress).await;
         self.store.reduce_mut(|state| match (verdict, &mut state.book) {

@@ -16,7 +16,7 @@ mod tasks;
 use gloo::file::File;
 use yew::prelude::*;
 
-use super::driver::{Service, Handle};
+use super::driver::{Handle, Service};
 use super::platform;
 use super::platform::parts::part;
 use super::widgets::Draw;

@@ -8,7 +8,7 @@ use yew_autoprops::autoprops;
 
 use super::state::Homework;
 use crate::base::Result;
-use crate::ui::driver::{use_driver, Service};
+use crate::ui::driver::{Service, use_driver};
 use crate::ui::practice::seed;
 use crate::ui::widgets::board::{Board, Drawn};
 use crate::ui::widgets::drawing::facts;

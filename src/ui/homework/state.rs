@@ -1,6 +1,6 @@
 //! The open assignment, and the ways in which it and its submissions reach the page.
 
-use std::cell::{Cell};
+use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::events::EventListener;
@@ -10,7 +10,7 @@ use yewdux::Dispatch;
 use super::exercise::Graded;
 use super::{EMBEDDED, is_awaited};
 use crate::base::{Error, Result};
-use crate::ui::driver::{large_store, Access, Driver, Service};
+use crate::ui::driver::{Access, Driver, Service, large_store};
 use crate::ui::platform;
 use ringscope_course::homework::{
     Assignment, Gradebook, Kind, LARGEST, Sender, Sheet, Student, Submission, Turn, download,

@@ -84,7 +84,8 @@ impl Homework {
             // If storage fails, the file's work must still be added.
             let _ = self.begin(Submission::new(&assignment.title, &saved.student), None);
         }
-        self.store.reduce_mut(|state| state.student_mut().map_or(Ok(()), |it| it.continue_from(&saved)))
+        self.store
+            .reduce_mut(|state| state.student_mut().map_or(Ok(()), |it| it.continue_from(&saved)))
     }
 
     fn begin(&self, submission: Submission, course: Option<CourseSystem>) -> Result<()> {
@@ -125,8 +126,7 @@ impl Homework {
 
     /// Opens a lesson, a challenge or a level in its own tab.
     async fn open_content(self: &Rc<Self>, at: usize) -> Result<()> {
-        let Some(name) =
-            self.store.get().student.as_ref().map(|it| it.submission.student.clone())
+        let Some(name) = self.store.get().student.as_ref().map(|it| it.submission.student.clone())
         else {
             return Ok(());
         };
@@ -148,7 +148,10 @@ impl Homework {
                     .unwrap_or_default()
             }),
             recorder: proof_of_run,
-            is_preview: self.store.get()                .student
+            is_preview: self
+                .store
+                .get()
+                .student
                 .iter()
                 .flat_map(|it| &it.course)
                 .any(|it| it.is_preview),

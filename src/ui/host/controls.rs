@@ -4,11 +4,11 @@
 use yew::prelude::*;
 
 use crate::sim::World;
-use crate::ui::driver::{large_store, Handle};
+use crate::ui::driver::{Handle, large_store};
 use crate::ui::platform;
 use crate::ui::widgets::popovers;
 use ringscope_page::address::without_embed;
-use ringscope_page::session::{PageSession, Action};
+use ringscope_page::session::{Action, PageSession};
 use ringscope_page::text;
 
 pub fn is_embedded() -> bool {
@@ -66,7 +66,10 @@ large_store!(FirstCluster);
 impl FirstCluster {
     pub fn keep(driver: &Handle) {
         driver.init_store(|| {
-            driver.ask(|it: &PageSession| Self { world: Some(it.world().clone()), was_playing: it.playing })
+            driver.ask(|it: &PageSession| Self {
+                world: Some(it.world().clone()),
+                was_playing: it.playing,
+            })
         });
     }
 

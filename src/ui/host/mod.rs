@@ -40,7 +40,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{IntersectionObserver, KeyboardEvent, MessageEvent, Window};
 
 use crate::base::Error;
-use crate::ui::driver::{Clients, Service, Handle};
+use crate::ui::driver::{Clients, Handle, Service};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use js_sys::{Array, Function};

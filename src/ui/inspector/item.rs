@@ -12,7 +12,7 @@ use crate::storage::{Applied, Version};
 use crate::ui::driver::Handle;
 use crate::ui::widgets::links::{held_html, named, node_link};
 use crate::ui::widgets::terms::Terms;
-use crate::ui::widgets::{use_panel, PanelProps, with_nodes};
+use crate::ui::widgets::{PanelProps, use_panel, with_nodes};
 use ringscope_page::drawing::labels::shortened;
 use ringscope_page::inspector::VersionName;
 use ringscope_page::item::copies;

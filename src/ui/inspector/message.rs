@@ -7,7 +7,7 @@ use yew_autoprops::autoprops;
 use super::facts;
 use crate::base::{MessageId, Result};
 use crate::scenario::Line;
-use crate::ui::driver::{use_driver, Handle};
+use crate::ui::driver::{Handle, use_driver};
 use crate::ui::why;
 use crate::ui::widgets::fields::{attempt, problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};

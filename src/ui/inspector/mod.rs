@@ -12,7 +12,7 @@ use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::widgets::hooks::reveal;
 use crate::ui::widgets::links::{node_link, request_link};
-use crate::ui::widgets::{use_panel, Draw, PanelContext, PanelProps};
+use crate::ui::widgets::{Draw, PanelContext, PanelProps, use_panel};
 use item::ItemDetails;
 use ringscope_page::inspector::{Inspected, inspect};
 use ringscope_page::session::selection::Selection;

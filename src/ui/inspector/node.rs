@@ -14,7 +14,7 @@ use crate::scenario::Line;
 use crate::sim::{NodeRole, NodeStatus};
 use crate::ui::cluster::node_tables;
 use crate::ui::cluster::ownership::{Choice, Choices};
-use crate::ui::driver::{use_driver, Handle};
+use crate::ui::driver::{Handle, use_driver};
 use crate::ui::ring::state_words;
 use crate::ui::widgets::fields::{attempt, problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};

@@ -7,7 +7,7 @@ use super::head::{is_alone, listed};
 use super::list::choose;
 use super::on;
 use super::state::Lessons;
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::lessons::course::{self, Index};
 use ringscope_course::lessons::LessonProgress;
 use ringscope_page::text;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::on;
 use super::prose::{with_events, with_terms};
-use crate::ui::driver::{Handle};
+use crate::ui::driver::Handle;
 use crate::ui::lessons::Lessons;
 use crate::ui::widgets::terms::Terms;
 use ringscope_course::lessons::progress::Point;

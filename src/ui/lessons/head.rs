@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::prose::words;
 use super::state::{Lessons, LessonsState};
 use super::{FRAME, on};
-use crate::ui::driver::{OpenActivity, Handle};
+use crate::ui::driver::{Handle, OpenActivity};
 use crate::ui::host::controls;
 use crate::ui::lessons::course::Index;
 use crate::ui::platform;

@@ -11,7 +11,7 @@ use super::on;
 use super::prose::{live_passages, words};
 use super::question::{question, verdict};
 use super::state::{Lessons, LessonsState};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::host::controls;
 use crate::ui::practice;
 use crate::ui::widgets::terms::Terms;

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::state::{Lessons, LessonsState};
 use super::{FRAME, on};
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::lessons::course::Index;
 use crate::ui::platform;
 use crate::ui::widgets::fields::{chosen_files, typed};

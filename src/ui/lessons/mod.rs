@@ -33,7 +33,7 @@ pub use list::open_tab;
 pub use prose::markdown;
 pub use state::Lessons;
 
-use super::driver::{Service, Handle};
+use super::driver::{Handle, Service};
 use super::platform::parts::part;
 use super::widgets::frame::{Enter, Frame};
 use super::widgets::{Draw, Fill, PanelContext, Slot};

@@ -12,9 +12,9 @@ use gloo::events::EventListener;
 
 use super::FRAME;
 use super::identity::id_of;
-use super::state::{LessonsState, Lessons, Opened};
+use super::state::{Lessons, LessonsState, Opened};
 use crate::base::Error;
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::{platform, share};
 use ringscope_course::lessons::{LessonProgress, Origin, SavedPlace};
 use ringscope_page::address::{Destination, opened_name};
@@ -176,7 +176,9 @@ impl Lessons {
         let left = self.change(|lessons| {
             lessons.left.extract_if(.., |left| left.progress.origin.name() == name).next()
         });
-        let Some(Left { progress: open, text }) = left.map(Rc::unwrap_or_clone) else { return false };
+        let Some(Left { progress: open, text }) = left.map(Rc::unwrap_or_clone) else {
+            return false;
+        };
         self.leave_own_cluster();
         let is_found = self.driver.session_mut().change_over_to(open.branch);
         if is_found {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::prose::{with_terms, words};
 use crate::lesson::Expected;
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::lessons::Lessons;
 use crate::ui::widgets::fields::{is_enter, typed_value};
 use crate::ui::widgets::terms::Terms;

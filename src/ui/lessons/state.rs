@@ -1,6 +1,6 @@
 //! Lessons: opens them, runs their commands one by one, and checks their goals.
 
-use std::cell::{Cell};
+use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::events::EventListener;
@@ -11,7 +11,7 @@ use super::{OpenTask, focus, place};
 use crate::base::{Error, NodeId, Result};
 use crate::lab::Anomaly;
 use crate::lesson::Lesson;
-use crate::ui::driver::{OpenActivity, Routine, Access, Driver, Service};
+use crate::ui::driver::{Access, Driver, OpenActivity, Routine, Service};
 use crate::ui::views::Views;
 use crate::ui::{host, platform, share};
 use ringscope_course::lessons::progress::{Point, needs_playground};
@@ -244,10 +244,7 @@ impl Lessons {
         self.store.reduce_mut(|lessons| lessons.focus = Some(id.to_owned()));
     }
 
-    pub(super) fn change_open(
-        &self,
-        change: &dyn Fn(&mut LessonProgress, &mut PageSession),
-    ) {
+    pub(super) fn change_open(&self, change: &dyn Fn(&mut LessonProgress, &mut PageSession)) {
         self.change(|lessons| {
             lessons.open.iter_mut().for_each(|open| change(open, &mut self.driver.session_mut()));
         });

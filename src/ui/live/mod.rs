@@ -18,7 +18,7 @@ use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
 
-use super::driver::{Access, Service, Handle};
+use super::driver::{Access, Handle, Service};
 use super::platform;
 use crate::base::Result;
 use crate::travel::feed::{Entry, Message};

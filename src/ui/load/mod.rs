@@ -6,7 +6,6 @@ mod compare;
 mod find;
 mod workload;
 
-
 use yew::prelude::*;
 use yewdux::Store;
 
@@ -15,7 +14,7 @@ use super::widgets::{Draw, PlacePanels, TabPanel};
 use crate::lab::Anomaly;
 use crate::protocol::Capability;
 use crate::scenario::Term;
-use crate::ui::driver::{Handle};
+use crate::ui::driver::Handle;
 use crate::ui::widgets::PanelContext;
 use crate::ui::widgets::result_strip::strip;
 use ringscope_page::load::activity;

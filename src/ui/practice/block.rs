@@ -25,7 +25,9 @@ pub fn Block(line: &String) -> Html {
         opened.iter_mut().for_each(|round| act.clone().apply(Rc::make_mut(round)));
     });
     match &*opened {
-        Ok(round) => html! { <Card posed={Rc::clone(round) as Rc<dyn Posed>} {act} is_alone=false /> },
+        Ok(round) => {
+            html! { <Card posed={Rc::clone(round) as Rc<dyn Posed>} {act} is_alone=false /> }
+        }
         Err(error) => {
             html! { <p class="problem" role="alert">{ text!("Note for the author:") }{ " " }{ error.message.clone() }</p> }
         }

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use super::state::{State, Practice};
+use super::state::{Practice, State};
 use super::{FRAME, on, seed};
-use crate::ui::driver::{OpenActivity, Service, Handle};
+use crate::ui::driver::{Handle, OpenActivity, Service};
 use crate::ui::host::controls;
 use crate::ui::platform;
 use crate::ui::widgets::fields::{chosen_value, options};
@@ -41,7 +41,8 @@ pub fn fill(slot: Slot, PanelContext { driver, .. }: &PanelContext) -> Html {
             // A course page has chosen the exercise.
             let is_alone =
                 controls::is_embedded() && FRAME.named().is_some_and(|it| !it.is_empty());
-            let (title, tools) = (Practice::of(driver).title().unwrap_or_default(), tools(round, driver));
+            let (title, tools) =
+                (Practice::of(driver).title().unwrap_or_default(), tools(round, driver));
             Header {
                 back: (!is_alone).then_some(back),
                 id: "practice-title",

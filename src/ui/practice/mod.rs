@@ -22,10 +22,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use super::driver::{use_driver, Service, Handle};
+use super::driver::{Handle, Service, use_driver};
 use super::platform::parts::part;
 use super::widgets::frame::{Enter, Frame};
-use super::widgets::{use_panel, self, Draw, Fill, PanelProps};
+use super::widgets::{self, Draw, Fill, PanelProps, use_panel};
 use ringscope_page::address::{Activity, Destination};
 use ringscope_page::learn::PRACTICE;
 use state::{Practice, State};

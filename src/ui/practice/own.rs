@@ -5,7 +5,7 @@ use yew_autoprops::autoprops;
 
 use super::state::Practice;
 use super::{on, seed};
-use crate::ui::driver::{use_driver, Service};
+use crate::ui::driver::{Service, use_driver};
 use crate::ui::platform;
 use crate::ui::share::CopyBlock;
 use crate::ui::widgets::fields::{edit, problem, typed_value};

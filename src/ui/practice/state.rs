@@ -10,7 +10,7 @@ use yewdux::Dispatch;
 
 use super::card::Act;
 use super::{FRAME, seed};
-use crate::ui::driver::{large_store, OpenActivity, Access, Service};
+use crate::ui::driver::{Access, OpenActivity, Service, large_store};
 use crate::ui::views::picture::take_offer;
 use crate::ui::{platform, saving};
 use ringscope_course::practice::{Line, Move, Round};

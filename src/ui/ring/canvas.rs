@@ -8,7 +8,7 @@ use yew::NodeRef;
 
 use super::messages::MessagePainter;
 use crate::base::MessageId;
-use crate::ui::driver::{Routine, Access, Service};
+use crate::ui::driver::{Access, Routine, Service};
 use ringscope_page::drawing::geometry::{CENTRE, Point, Rect};
 use ringscope_page::ring::cargo::cargo;
 use ringscope_page::ring::flow::dots;

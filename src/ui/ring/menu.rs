@@ -8,7 +8,7 @@ use crate::base::{Duration, MessageId, Result, VirtualTime, tenths};
 use crate::protocol::MessageKind;
 use crate::scenario::Line;
 use crate::sim::Flight;
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::platform;
 use crate::ui::widgets::fields::typed;
 use ringscope_page::drawing::geometry::{CENTRE, Point};

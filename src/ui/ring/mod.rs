@@ -29,7 +29,7 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use crate::base::{MessageId, NodeId};
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::widgets::drawing::element;

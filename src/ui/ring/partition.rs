@@ -15,7 +15,7 @@ use super::pointer::{Drag, Pressed, use_pointer};
 use super::{Layout, RingCanvas, RingProps};
 use crate::base::{Error, MessageId, NodeId, Result};
 use crate::scenario::Line;
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::platform;
 use crate::ui::widgets::drawing::element;
 use crate::ui::widgets::hooks::use_window_event;

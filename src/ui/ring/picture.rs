@@ -7,7 +7,7 @@ use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElemen
 use yew::{Callback, Html};
 
 use crate::base::{Error, Result};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::ring::RingCanvas;

@@ -14,7 +14,7 @@ use web_sys::{Element, MouseEvent, PointerEvent};
 use yew::prelude::*;
 
 use crate::base::MessageId;
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::platform::closest;
 use crate::ui::ring::RingCanvas;
 use ringscope_page::drawing::geometry::Point;

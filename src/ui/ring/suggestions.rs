@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::ui::driver::{Routine, Access, Service};
+use crate::ui::driver::{Access, Routine, Service};
 use crate::ui::platform;
 use crate::ui::widgets::PanelContext;
 use ringscope_page::ring::suggestions::{Suggestion, actions, steps};

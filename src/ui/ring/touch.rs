@@ -11,7 +11,7 @@ use super::pointer::{is_on, is_on_message};
 use super::{Layout, RingCanvas};
 use crate::base::NodeId;
 use crate::ring::Token;
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::platform::{closest, window};
 use ringscope_page::drawing::geometry::turn_of;
 use ringscope_page::ring::items::ItemNear;

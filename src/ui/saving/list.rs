@@ -1,8 +1,7 @@
 //! The list of saved clusters: those from before a Reset, other branches, changed guests, and the versions of
 //! other tabs. Only the reader deletes one, and can undo that.
 
-
-use ringscope_page::session::{cursor, PageSession};
+use ringscope_page::session::{PageSession, cursor};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
@@ -11,7 +10,7 @@ use yewdux::use_store_value;
 use super::state::{SavedClusters, Saving};
 use crate::base::Result;
 use crate::scenario::Line;
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::platform;
 use crate::ui::widgets::fields::problem;
 use crate::ui::widgets::hooks::use_message;
@@ -43,7 +42,8 @@ pub fn SavedList(listed: &Vec<Listed>) -> Html {
     });
     let refresh = change.clone();
     use_effect_with((), move |()| refresh.emit(Change::Refresh));
-    let deleted = use_store_value::<SavedClusters>().deleted.last().map(|(listed, _)| listed.summary.title());
+    let deleted =
+        use_store_value::<SavedClusters>().deleted.last().map(|(listed, _)| listed.summary.title());
     html! {
         <>
             <h2 id="saved-title" tabindex="-1">{ text!("Saved clusters") }</h2>
@@ -114,7 +114,8 @@ async fn apply(driver: &Handle, change: Change) -> Result<()> {
             return driver.run(&Line::Branch { name: None, rename: Some(name) });
         }
         Change::Delete(id) => {
-            if let Some((listed, bytes)) = database.read(&id).await?.filter(|(listed, _)| listed.id == id)
+            if let Some((listed, bytes)) =
+                database.read(&id).await?.filter(|(listed, _)| listed.id == id)
                 && database.delete(&listed).await?
             {
                 clusters.reduce_mut(|it| it.deleted.push((listed, bytes.into())));

@@ -12,7 +12,7 @@ use yewdux::{Dispatch, Store};
 use super::database::{Database, Refusal, Result};
 use super::{former, own};
 use crate::travel::BranchId;
-use crate::ui::driver::{large_store, Routine, Access, Service, failure};
+use crate::ui::driver::{Access, Routine, Service, failure, large_store};
 use crate::ui::platform::{self, Unsaved};
 use ringscope_page::address::{names_cluster, run_of_fragment};
 use ringscope_page::saving::{Listed, Occasion, Reopened, Saver, Write, Written};

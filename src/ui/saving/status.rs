@@ -1,6 +1,5 @@
 //! Says whether the reader's work is saved: in the header, and by a warning if it is not.
 
-
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 use yewdux::use_store_value;
@@ -9,14 +8,14 @@ use super::list::{SavedList, open};
 use super::own;
 use super::state::{SavedClusters, Saving, Warnings};
 use crate::base::Error;
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::platform;
 use crate::ui::views::Views;
-use crate::ui::widgets::hooks::{use_flag};
+use crate::ui::widgets::hooks::use_flag;
 use crate::ui::widgets::popovers;
 use ringscope_page::address::Destination;
 use ringscope_page::learn::{CHALLENGES, LESSONS};
-use ringscope_page::session::{PageSession, Action};
+use ringscope_page::session::{Action, PageSession};
 use ringscope_page::{data, text};
 
 const POPOVER: &str = "saved";
@@ -92,7 +91,8 @@ fn Status(shown: &(State, bool)) -> Html {
         State::Saved => ("saved", [saved, text!("Saved")]),
         State::Refused => ("refused", [text!("Not saved"); 2]),
     };
-    let named = Saving::of(driver).shown().and_then(|it| Some(format!("{} · ", it.summary.name()?)));
+    let named =
+        Saving::of(driver).shown().and_then(|it| Some(format!("{} · ", it.summary.name()?)));
     let toggled = is_open.setter();
     let ontoggle = move |event: Event| {
         toggled.set(event.target_unchecked_into::<web_sys::Element>().has_attribute("open"));
@@ -134,8 +134,7 @@ pub fn warning(driver: &Handle) -> Html {
     let close = |onclick: Callback<MouseEvent>| {
         html! { <button class="icon" aria-label={text!("Dismiss")} {onclick}>{ "✕" }</button> }
     };
-    if warnings.refusal.is_some() && !warnings.is_dismissed && !saving.unsaved().is_empty()
-    {
+    if warnings.refusal.is_some() && !warnings.is_dismissed && !saving.unsaved().is_empty() {
         return html! {
             <div class="note" role="alert" id="cluster-unsaved">
                 <div class="unsaved">{ refusal(driver) }</div>{ close(dismiss(|it| it.is_dismissed = true)) }
@@ -169,7 +168,8 @@ pub fn warning(driver: &Handle) -> Html {
 
 /// Says why nothing is saved, and offers the file.
 fn refusal(driver: &Handle) -> Html {
-    let why = driver.get::<Warnings>().refusal.map_or_else(String::new, |it| Error::from(it).message);
+    let why =
+        driver.get::<Warnings>().refusal.map_or_else(String::new, |it| Error::from(it).message);
     html! {
         <>
             <p>{ text!("Your cluster is not saved: {why}. Your changes are lost when this tab closes.", why) }</p>

@@ -10,7 +10,7 @@ use crate::ui::driver::Handle;
 use crate::ui::platform::{self, page_address};
 use crate::ui::ring::picture;
 use crate::ui::widgets::fields::{chosen_value, edit, list};
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps, manual};
+use crate::ui::widgets::{PanelContext, PanelProps, manual, use_panel};
 use ringscope_course::lessons::Origin;
 use ringscope_page::address::{Destination, Panel, encoded};
 use ringscope_page::data::table::current_table;

@@ -1,18 +1,17 @@
 //! The tab of the Share dialog that makes a figure of what is on the screen.
 
-
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 use yewdux::Store;
 
 use super::dialog::{CopyBlock, local_notice};
-use crate::ui::driver::{Service};
+use crate::ui::driver::Service;
 use crate::ui::platform;
 use crate::ui::views::Views;
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::fields::{edit, options};
 use crate::ui::widgets::manual;
+use crate::ui::widgets::{PanelContext, PanelProps, use_panel};
 use ringscope_page::figure::Control;
 use ringscope_page::figure::markup::{Markup, markup_of_screen};
 use ringscope_page::help;

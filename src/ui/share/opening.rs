@@ -2,7 +2,6 @@
 //!
 //! Opening a run may take a few seconds. The page then shows its progress: see www/entrance.
 
-
 use yewdux::Store;
 
 use crate::base::{Error, Result};

@@ -17,7 +17,7 @@ use super::playback::{playback, strip};
 use super::screen::{skip_link, use_title};
 use super::view_card::{self, use_results};
 use crate::base::NodeId;
-use crate::ui::driver::{use_driver, Service, Handle, Shell};
+use crate::ui::driver::{Handle, Service, Shell, use_driver};
 use crate::ui::files::DropZone;
 use crate::ui::host::Host;
 use crate::ui::ring::status::status;

@@ -13,7 +13,7 @@ use super::header::more;
 use super::notices::NewVersion;
 use super::parts::{DOOR_MENU, PATIENCE_MS, use_preload};
 use crate::base::NodeId;
-use crate::ui::driver::{large_store, use_driver, DriverProvider, Handle};
+use crate::ui::driver::{DriverProvider, Handle, large_store, use_driver};
 use crate::ui::figure::ring::{Ring, use_own_driver};
 use crate::ui::files::files_of;
 use crate::ui::{platform, saving};

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::layout::{Layout, Overlay, is_choice, use_latest};
 use crate::scenario::Line;
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::history::mark_here;
 use crate::ui::platform;
 use crate::ui::ring::suggestions::Suggestions;

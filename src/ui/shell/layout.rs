@@ -13,7 +13,7 @@ use super::activities;
 use super::keys::KEYS_OFF;
 use super::view_card::{ViewCard, use_view_card};
 use super::width::{PanelWidth, use_panel_width};
-use crate::ui::driver::{OpenActivity, Handle};
+use crate::ui::driver::{Handle, OpenActivity};
 use crate::ui::load::WantedAnomaly;
 use crate::ui::widgets::hooks::use_flag;
 use crate::ui::{challenges, homework, platform};

@@ -1,7 +1,6 @@
 //! Notices over the page. They take no space in the layout, so nothing moves when they appear or
 //! disappear.
 
-
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::Element;

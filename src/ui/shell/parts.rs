@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::app::Page;
 use super::layout::{Drawer, Layout, Overlay};
 use super::{dialogs, menu};
-use crate::ui::driver::{Driver, Service, Handle};
+use crate::ui::driver::{Driver, Handle, Service};
 use crate::ui::platform::parts::{Part, part};
 use crate::ui::views::{self, Views};
 use crate::ui::widgets::{self, Draw, PlacePanels, TabPanel};

@@ -12,7 +12,7 @@ use super::header::page_menu;
 use crate::base::{Duration, VirtualTime, hundredths};
 use crate::scenario::Line;
 use crate::travel::MarkKind;
-use crate::ui::driver::{Routine, Access, Service, Handle};
+use crate::ui::driver::{Access, Handle, Routine, Service};
 use crate::ui::ring::status::status;
 use crate::ui::widgets::fields::{chosen_value, options};
 use crate::ui::widgets::{PAUSE, PLAY, Slot, popovers};

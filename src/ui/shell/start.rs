@@ -40,8 +40,11 @@ pub fn mount() {
         }
         follow_links();
         root.set_inner_html("");
-        yew::Renderer::<LocalizedApp>::with_root_and_props(root, LocalizedAppProps { driver, messages })
-            .render();
+        yew::Renderer::<LocalizedApp>::with_root_and_props(
+            root,
+            LocalizedAppProps { driver, messages },
+        )
+        .render();
     });
 }
 

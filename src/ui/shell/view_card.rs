@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::layout::Layout;
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::platform;
 use crate::ui::views::Views;
 use crate::ui::widgets::hooks::use_flag;

@@ -5,7 +5,6 @@ pub mod keys;
 pub mod picture;
 pub mod trace;
 
-
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -15,9 +14,9 @@ use yewdux::{Dispatch, Store};
 use super::driver::{Access, Service};
 use super::platform;
 use super::platform::parts::{Part, part};
-use super::widgets::{use_panel, self, Draw, PanelContext, PanelProps};
+use super::widgets::{self, Draw, PanelContext, PanelProps, use_panel};
 use crate::base::{Date, NodeId, VirtualTime};
-use crate::ui::driver::{Routine, Handle};
+use crate::ui::driver::{Handle, Routine};
 use picture::figure;
 use ringscope_page::drawing::paths::translate;
 use ringscope_page::session::{PageSession, lines};

@@ -6,14 +6,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::{Dispatch, Store};
 
-use crate::ui::driver::{Routine, Access, Service, Handle};
+use crate::ui::driver::{Access, Handle, Routine, Service};
 use crate::ui::widgets::hooks::reveal;
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps, tone_class};
+use crate::ui::widgets::{PanelContext, PanelProps, tone_class, use_panel};
 use crate::ui::{lessons, platform};
 use ringscope_page::address::Activity;
 use ringscope_page::session::PageSession;
 use ringscope_page::text;
-use ringscope_page::why::{WhyView, RowView, StepView, Why};
+use ringscope_page::why::{RowView, StepView, Why, WhyView};
 
 /// The work on replays between two frames, in milliseconds.
 const SLICE_MS: f64 = 8.0;

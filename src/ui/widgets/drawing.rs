@@ -6,7 +6,7 @@ use yew_autoprops::autoprops;
 
 use super::hooks::use_size;
 use crate::base::{Result, tenths};
-use crate::ui::driver::{use_driver, Handle};
+use crate::ui::driver::{Handle, use_driver};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use ringscope_page::drawing::element::Element;

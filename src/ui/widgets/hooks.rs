@@ -1,7 +1,7 @@
 //! Common component state. Each hook is compiled once. A direct call of `use_state` would be
 //! compiled again for every closure that gives an initial value.
 
-use crate::ui::driver::{use_driver, Fetches};
+use crate::ui::driver::{Fetches, use_driver};
 use crate::ui::platform::parts::Part;
 use std::cell::Cell;
 

@@ -22,7 +22,9 @@ pub mod terms;
 #[cfg(test)]
 mod tests;
 
-pub use panel::{Draw, Fill, PanelContext, PanelProps, PlacePanels, Slot, TabPanel, draw, missing, use_panel};
+pub use panel::{
+    Draw, Fill, PanelContext, PanelProps, PlacePanels, Slot, TabPanel, draw, missing, use_panel,
+};
 pub use present_mode::PresentMode;
 pub use ringscope_page::story::tone_class;
 

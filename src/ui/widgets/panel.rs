@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::ui::driver::{use_driver, Handle};
+use crate::ui::driver::{Handle, use_driver};
 use crate::ui::platform::parts::Part;
 use ringscope_page::address::Tab;
 use ringscope_page::shell::view::View;

@@ -15,8 +15,9 @@ use crate::ui::testing::{Mounted, drawn, driver};
 
 #[component]
 fn Form() -> Html {
-    let (command, node, is_on, error) = (use_text(""), use_text("A"), use_flag(false), use_message());
-    let line = parse(&command).map(|(line, _)| line);
+    let (command, node, is_on, error) =
+        (use_text(""), use_text("A"), use_flag(false), use_message());
+    let run = attempt(&use_driver(), parse(&command).map(|(line, _)| line), &error);
     let reset = node.setter();
     html! {
         <>
@@ -24,7 +25,7 @@ fn Form() -> Html {
             { list("node", "Node", &node, unlabelled(["A", "B"]), chosen(&node)) }
             { check("switch", &is_on, "On") }
             <button id="reset" onclick={move |_| reset.set("A".to_owned())} />
-            <button id="run" onclick={attempt(&use_driver(), line, &error)} />
+            <button id="run" onclick={run} />
             <output>{ format!("{} {} {}", *command, *node, *is_on) }</output>
             { problem("problem", error.as_ref()) }
         </>

@@ -15,7 +15,7 @@ use crate::homework::{Assignment, Gradebook, Point, Student, Submission, Task, p
 use ringscope_engine::base::{Digest, NodeId};
 use ringscope_judge::program::{Action, Call, Input, Insight, Turn};
 use ringscope_judge::{self as judge, Interpreter, LevelFile, Report, Search, Verdict};
-use ringscope_page::storage::{SharedStorage, MemoryTexts, TextStorage};
+use ringscope_page::storage::{MemoryTexts, SharedStorage, TextStorage};
 use ringscope_page::story::Tone;
 
 const DISK: &str = include_str!("../../../../lessons/levels/build-disk.md");

@@ -3,9 +3,9 @@
 //! The browser stores it, because a phone may reload the page while the student works on paper. It is no
 //! part of the submission, so neither a lecturer nor a course system gets it.
 
-use ringscope_page::storage::TextStorage;
 use super::{Student, Turn};
 use crate::practice::{Attempt, Part, Reply};
+use ringscope_page::storage::TextStorage;
 
 /// Before the assignment's name in the storage, the student and the task.
 const DRAFTS: &str = "ringscope/homework-draft/";

@@ -3,10 +3,10 @@
 //! Two browsers can each have a first try at an exercise. Of two tries with the same number, the better one
 //! stays, so a merge neither lowers the points nor uses up a try.
 
-use ringscope_page::storage::TextStorage;
 use super::tries::{Checked, Examiner};
 use super::{MarkedTry, Pool, Student, Submission, Task, Try};
 use ringscope_engine::base::{Error, Result};
+use ringscope_page::storage::TextStorage;
 use ringscope_page::text;
 
 /// The tries of one copy at one task.

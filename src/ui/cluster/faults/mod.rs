@@ -14,7 +14,7 @@ use crate::ui::driver::Handle;
 use crate::ui::widgets::fields::{chosen, options, typed};
 use crate::ui::widgets::hooks::use_text;
 use crate::ui::widgets::links::letters;
-use crate::ui::widgets::{use_panel, PanelProps, with_nodes};
+use crate::ui::widgets::{PanelProps, use_panel, with_nodes};
 use network::{LinkForm, RegionForm, SplitForm};
 use node::NodeForm;
 use request::RequestForm;

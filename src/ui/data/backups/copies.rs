@@ -9,7 +9,7 @@ use super::{Restore, problem};
 use crate::backup::Backup;
 use crate::data::TableSchema;
 use crate::scenario::Line;
-use crate::ui::driver::{use_driver};
+use crate::ui::driver::use_driver;
 use crate::ui::widgets::fields::{attempt, attempt_then, typed};
 use crate::ui::widgets::hooks::{reveal, use_message, use_text};
 use ringscope_page::data::backups::{all_backups, backup_count};

@@ -10,7 +10,7 @@ use crate::base::{Date, Duration};
 use crate::data::TableSchema;
 use crate::sim::TableHistory;
 use crate::travel::{BranchId, Moment};
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::platform;
 use crate::ui::views::Views;
 use crate::ui::widgets::fields::attempt;
@@ -58,7 +58,12 @@ fn position(session: &PageSession) -> (BranchId, Moment) {
 
 fn read(schema: &TableSchema, driver: &Handle) -> Option<Rc<CachedPast>> {
     let (past, position) = (driver.ask(PastOf(schema))?, driver.ask(position));
-    Some(Rc::new(CachedPast { schema: schema.clone(), position, at_ms: platform::clock_ms(), past }))
+    Some(Rc::new(CachedPast {
+        schema: schema.clone(),
+        position,
+        at_ms: platform::clock_ms(),
+        past,
+    }))
 }
 
 #[component]
@@ -69,7 +74,9 @@ pub fn Instant(props: &InstantProps) -> Html {
         last.flatten().filter(|it| it.is_fresh(props, driver)).or_else(|| read(schema, driver))
     });
     let error = use_message();
-    let Some(CachedPast { past, .. }) = cached.as_deref() else { return enable_form(driver, schema, &error) };
+    let Some(CachedPast { past, .. }) = cached.as_deref() else {
+        return enable_form(driver, schema, &error);
+    };
     let latest = driver.ask(cluster_date).max(past.earliest);
     let at = views.instant().unwrap_or(latest).clamp(past.earliest, latest);
     let preview = Preview::of(past, at, MAX_LISTED);

@@ -21,11 +21,11 @@ use crate::backup::{Job, Task};
 use crate::base::Duration;
 use crate::data::{Resolution, TableSchema};
 use crate::scenario::Line;
-use crate::ui::driver::{use_driver, Handle};
+use crate::ui::driver::{Handle, use_driver};
 use crate::ui::platform;
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::fields::{attempt_then, edit, problem, typed};
 use crate::ui::widgets::hooks::{use_carried, use_message, use_text};
+use crate::ui::widgets::{PanelContext, PanelProps, use_panel};
 use ringscope_page::address::Destination;
 use ringscope_page::data::backups::{restore_failure, running_jobs};
 use ringscope_page::data::table::current_table;
@@ -39,7 +39,8 @@ pub fn BackupsPanel(props: &PanelProps) -> Html {
     let panel = &use_panel(props);
     let PanelContext { driver, is_hidden, .. } = panel;
     // A hidden panel is not updated, but keeps what was typed and chosen.
-    let shown = use_carried(|last| if *is_hidden { last.flatten() } else { Some(Rc::clone(&panel.view)) });
+    let shown =
+        use_carried(|last| if *is_hidden { last.flatten() } else { Some(Rc::clone(&panel.view)) });
     let restored_name = use_message();
     let jobs = driver.ask(running_jobs);
     // The outcome of a restore says nothing about another cluster, or about a table that is deleted later.
@@ -70,11 +71,7 @@ pub fn BackupsPanel(props: &PanelProps) -> Html {
 }
 
 /// Shows the past of a table, or why there is none.
-fn past(
-    schema: &TableSchema,
-    view: &Rc<View>,
-    restored: &Callback<String>,
-) -> Html {
+fn past(schema: &TableSchema, view: &Rc<View>, restored: &Callback<String>) -> Html {
     if schema.resolution == Resolution::Siblings {
         return html! {
             <p class="hint">

@@ -11,7 +11,6 @@ mod drafts;
 mod program;
 mod run;
 
-
 use crate::ui::driver::Service;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
@@ -22,7 +21,7 @@ use crate::ui::platform;
 use crate::ui::widgets::code_field::CodeField;
 use crate::ui::widgets::fields::{check, chosen_value, edit, options};
 use crate::ui::widgets::hooks::use_flag;
-use crate::ui::widgets::{use_panel, PanelProps, draft};
+use crate::ui::widgets::{PanelProps, draft, use_panel};
 use drafts::Drafts;
 use ringscope_page::text;
 use run::{CodeRun, OutputLine, Run, Runner};

@@ -5,7 +5,7 @@ use wasm_bindgen::JsValue;
 use web_sys::{MessageEvent, Worker};
 use yew::Callback;
 
-use crate::ui::driver::{Clients, Service, Handle};
+use crate::ui::driver::{Clients, Handle, Service};
 use crate::ui::live;
 use crate::ui::platform::{PageWorker, worker_without_origin};
 use ringscope_page::data::code::SYNTAX_CHECKER;

@@ -1,7 +1,7 @@
 //! Runs the reader's code, from the click on Run to the last line of output.
 
-use crate::ui::driver::{Service, Access};
-use std::cell::{OnceCell, Cell, RefCell};
+use crate::ui::driver::{Access, Service};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
 use yew::Callback;
@@ -85,7 +85,16 @@ pub struct Runner {
 impl Service for Runner {
     fn new(driver: Access) -> Self {
         let (number, sdk, code, program, has_failed, collected) = Default::default();
-        Self { run: driver.local_store(), driver, number, sdk, code, program, has_failed, collected }
+        Self {
+            run: driver.local_store(),
+            driver,
+            number,
+            sdk,
+            code,
+            program,
+            has_failed,
+            collected,
+        }
     }
 }
 
@@ -148,18 +157,24 @@ impl Runner {
         Callback::from(move |message| match message {
             WorkerMessage::Said(text) => this.print(text, false, 0),
             WorkerMessage::Warned(text) => this.print(text, true, 0),
-            WorkerMessage::Failed(text, line) if checks_syntax => this.report_syntax_error(&text, line),
+            WorkerMessage::Failed(text, line) if checks_syntax => {
+                this.report_syntax_error(&text, line)
+            }
             WorkerMessage::Failed(text, line) => {
                 this.print(text, true, line);
                 this.has_failed.set(true);
             }
             WorkerMessage::Ended if this.has_failed.get() => this.end(CodeRun::Failed),
             WorkerMessage::Ended => this.end(CodeRun::Ended),
-            WorkerMessage::Unread(Some((message, line))) => this.report_syntax_error(&message, line),
+            WorkerMessage::Unread(Some((message, line))) => {
+                this.report_syntax_error(&message, line)
+            }
             // Firefox gives no reason, neither for a mistake in the code nor for a policy that
             // forbids the worker. If the second worker, which only checks the code, does not
             // start either, it is the policy.
-            WorkerMessage::Unread(None) if checks_syntax => this.end(CodeRun::Denied(Denied::Policy)),
+            WorkerMessage::Unread(None) if checks_syntax => {
+                this.end(CodeRun::Denied(Denied::Policy))
+            }
             WorkerMessage::Unread(None) => {
                 let code = code::imports_to_require(&this.code.borrow());
                 this.begin(Program::read(&code, &this.driver, this.listener(true)).ok());
@@ -175,7 +190,8 @@ impl Runner {
     }
 
     fn print(self: &Rc<Self>, text: String, is_bad: bool, line: u32) {
-        let (at, mut collected) = (time_text(self.driver.ask(cursor).shown_us), self.collected.borrow_mut());
+        let (at, mut collected) =
+            (time_text(self.driver.ask(cursor).shown_us), self.collected.borrow_mut());
         if collected.is_empty() {
             let this = Rc::clone(self);
             platform::after(SHOW_AFTER_MS, move || this.show_collected());

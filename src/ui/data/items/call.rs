@@ -6,7 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::super::controls::{button, select, typed};
-use super::{State, Context};
+use super::{Context, State};
 use crate::base::{ClientId, Error};
 use crate::ui::widgets::hooks::reveal;
 use crate::ui::{live, platform};
@@ -45,7 +45,9 @@ impl Call {
             return wasm_bindgen_futures::spawn_local(async move {
                 match live::send(&line.to_string()).await {
                     // Events come before the response.
-                    Ok(output) => change(&|it| it.receive(output.lines().last().unwrap_or_default())),
+                    Ok(output) => {
+                        change(&|it| it.receive(output.lines().last().unwrap_or_default()))
+                    }
                     Err(error) => change(&|it| it.refuse(&error)),
                 }
             });
@@ -74,7 +76,9 @@ impl Call {
     /// Takes the response from the command history, if it has arrived there.
     pub fn follow(&mut self, view: &View) {
         let entry = view.transcript.iter().find(|it| Some(it.number) == self.number);
-        if let Some(json) = entry.and_then(|it| it.response.as_ref()).filter(|_| self.reply.is_none()) {
+        if let Some(json) =
+            entry.and_then(|it| it.response.as_ref()).filter(|_| self.reply.is_none())
+        {
             self.receive(json);
         }
     }
@@ -129,7 +133,9 @@ impl Editor {
 pub fn editor(context: &Context) -> Html {
     let choose = context.on(|context, label: String| {
         let verb = VERBS.iter().find(|it| it.2 == label).map_or(Verb::Scan, |it| it.0);
-        if let Some(request) = Request::example(verb, &context.schema, context.read().tab.draft.key()) {
+        if let Some(request) =
+            Request::example(verb, &context.schema, context.read().tab.draft.key())
+        {
             context.change(|it| it.editor = Editor { verb: verb as usize, ..Editor::of(&request) });
         }
     });
@@ -138,7 +144,8 @@ pub fn editor(context: &Context) -> Html {
         Call::send(context, |state| state.editor.call.as_mut(), &context.read().editor.request());
     });
     // If the browser denies access to the clipboard, the reader can still select the text.
-    let copy = context.on(|context, _| platform::copy(&context.read().editor.request().line(), drop));
+    let copy =
+        context.on(|context, _| platform::copy(&context.read().editor.request().line(), drop));
     let edit = context.set(|state, body| state.editor.body = body);
     let Editor { verb, body, call } = &context.read().editor;
     let json = |_: &Reply, json: &str| html! { <pre translate="no" id="call-response" tabindex="0">{ json }</pre> };

@@ -8,13 +8,13 @@ use yew::prelude::*;
 use super::super::Start;
 use super::super::controls::{button, input, offer, remove, select};
 use super::call::Call;
-use super::{State, ATTRIBUTES, Context, Mode};
+use super::{ATTRIBUTES, Context, Mode, State};
 use crate::base::Duration;
 use crate::data::{IndexSchema, Resolution, TableSchema};
 use crate::scenario::Line;
 use crate::ui::platform;
 use ringscope_page::data::find::{Find, Order, Plan};
-use ringscope_page::data::items::{Grid, Found, FoundGrid};
+use ringscope_page::data::items::{Found, FoundGrid, Grid};
 use ringscope_page::data::lag::skip_backfill;
 use ringscope_page::data::table::{add_index, current_table};
 use ringscope_page::data::tables::{Clause, Reply, TESTS};
@@ -67,7 +67,8 @@ large_store!(LastFind);
 pub fn begin(context: &Context, names: Vec<String>) {
     let clause = |attribute| Clause { attribute, ..new_clause() };
     let mut clauses = Vec::from_iter(names.into_iter().map(clause));
-    let LastFind { clauses: last, mut order } = LastFind::clone(&context.driver.local_store().get());
+    let LastFind { clauses: last, mut order } =
+        LastFind::clone(&context.driver.local_store().get());
     match clauses.first_mut().zip(last.first()) {
         Some((first, last)) if first.attribute == last.attribute => first.clone_from(last),
         _ => order = Order::default(),
@@ -96,7 +97,9 @@ pub fn conditions(context: &Context) -> Html {
         platform::focus_when_drawn(&id);
     });
     let clear = context.on(|context, _| {
-        context.change(|state| (state.found, state.clauses, state.order) = (None, vec![new_clause()], Order::default()));
+        context.change(|state| {
+            (state.found, state.clauses, state.order) = (None, vec![new_clause()], Order::default())
+        });
         context.open(Mode::List, "open-find");
     });
     let by_index = |index: &IndexSchema| {
@@ -174,7 +177,8 @@ pub fn find(context: &Context) {
     let (clauses, order) = (context.read().clauses.clone(), context.read().order.clone());
     context.driver.local_store().set(LastFind { clauses: clauses.clone(), order });
     let (call, is_taken, found, returned, read, units) = Default::default();
-    let search = Search { plan: Rc::clone(&plan), clauses, call, is_taken, found, returned, read, units };
+    let search =
+        Search { plan: Rc::clone(&plan), clauses, call, is_taken, found, returned, read, units };
     context.change(|state| state.found = Some(search));
     Call::send(context, latest_call, &plan.request(None));
 }
@@ -188,7 +192,8 @@ pub fn results(context: &Context, grid: Option<Grid>) -> Option<(Html, Html)> {
     let state = context.read();
     let (search, grid) = (state.found.as_ref()?, grid.filter(|it| it.total > 0));
     let change = |change: fn(&mut Found, usize)| {
-        context.set(move |state, at| state.found.iter_mut().for_each(|it| change(&mut it.found, at)))
+        context
+            .set(move |state, at| state.found.iter_mut().for_each(|it| change(&mut it.found, at)))
     };
     let handlers = [change(|found, top| found.top = top), change(Found::toggle)];
     let grid = grid.map(|grid| context.grid("found-items", Rc::new(grid), "", handlers));

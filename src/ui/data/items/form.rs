@@ -23,8 +23,9 @@ pub fn form(
     is_first: bool,
     new_item: Callback<MouseEvent>,
 ) -> Html {
-    let type_json =
-        context.on(|context, json| context.change(|state| state.tab.draft.type_json(json, &context.schema)));
+    let type_json = context.on(|context, json| {
+        context.change(|state| state.tab.draft.type_json(json, &context.schema))
+    });
     let add = edit_rows(context, |rows, _| {
         rows.push(Attribute::default());
         let id = format!("item-name-{}", rows.len());
@@ -132,7 +133,8 @@ fn edit_rows<E: 'static>(
     change: impl Fn(&mut Vec<Attribute>, E) + 'static,
 ) -> Callback<E> {
     context.on(move |context, event| {
-        context.change(|state| state.tab.draft.edit_rows(&context.schema, |rows| change(rows, event)));
+        context
+            .change(|state| state.tab.draft.edit_rows(&context.schema, |rows| change(rows, event)));
     })
 }
 

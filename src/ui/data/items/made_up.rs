@@ -86,7 +86,8 @@ fn row(context: &Context, at: usize, row: &Row) -> Html {
 fn fill(context: &Context) {
     let line = context.read().made_up.line(&context.schema);
     let result = line.and_then(|line| context.driver.run(&line));
-    context.change(|state| state.made_up.error = result.as_ref().err().map(|it| it.message.clone()));
+    context
+        .change(|state| state.made_up.error = result.as_ref().err().map(|it| it.message.clone()));
     if result.is_ok() {
         context.change(|state| state.found = None);
         context.open(Mode::List, "open-find");

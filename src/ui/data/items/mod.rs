@@ -13,15 +13,15 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::controls::{button};
+use super::controls::button;
 use super::{NextStart, Start, no_tables, use_attributes};
-use crate::data::{TableSchema};
+use crate::data::TableSchema;
 use crate::storage::ItemKey;
-use crate::ui::driver::{Handle};
+use crate::ui::driver::Handle;
 use crate::ui::platform;
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::hooks::reveal;
-use ringscope_page::data::items::{Page, Grid, Refresh};
+use crate::ui::widgets::{PanelContext, PanelProps, use_panel};
+use ringscope_page::data::items::{Grid, Page, Refresh};
 use ringscope_page::data::table::current_table;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, PageSession};
@@ -150,7 +150,9 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
     let (page, found) = context.as_ref().map(|it| it.follow(rows, is_hidden)).unwrap_or_default();
     let in_form = context.as_ref().filter(|it| !is_hidden && it.read().mode == Mode::Item);
     let unwritten = in_form.and_then(|it| {
-        driver.ask(|session: &PageSession| it.read().tab.draft.unwritten_key(session.world(), &it.schema))
+        driver.ask(|session: &PageSession| {
+            it.read().tab.draft.unwritten_key(session.world(), &it.schema)
+        })
     });
     use_unwritten_item(&driver, unwritten);
     let Some(context) = context else { return no_tables(panel) };

@@ -11,8 +11,8 @@ use crate::ui::platform;
 use ringscope_page::address::opened_name;
 use ringscope_page::data::find::Order;
 use ringscope_page::data::items::ItemsTab;
-use ringscope_page::data::tables::Clause;
 use ringscope_page::data::made_up::MadeUp;
+use ringscope_page::data::tables::Clause;
 
 #[derive(Clone, Copy, Default, PartialEq)]
 pub enum Mode {

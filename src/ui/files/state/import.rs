@@ -1,16 +1,16 @@
 //! An import: passes the rows of files to the loader, as that has room.
 
-use ringscope_page::session::PageSession;
-use std::rc::Rc;
 use super::super::folder::Given;
+use super::Files;
+use super::source::{Source, unreadable};
 use crate::base::{Error, Result};
 use crate::data::{KeyAttribute, Resolution, TableName, TableSchema};
 use crate::files::{Batch, ReadOptions};
 use ringscope_page::files::columns::Columns;
 use ringscope_page::item_loader::{Loader, Refusal};
+use ringscope_page::session::PageSession;
 use ringscope_page::text;
-use super::source::{Source, unreadable};
-use super::Files;
+use std::rc::Rc;
 
 /// The options of an import.
 pub struct Choice {

@@ -26,7 +26,7 @@ use gloo::file::Blob;
 use yewdux::Dispatch;
 
 use crate::base::{Error, Result};
-use crate::ui::driver::{large_store, Routine, Access, Service};
+use crate::ui::driver::{Access, Routine, Service, large_store};
 use crate::ui::platform;
 pub use export::Exporting;
 pub use import::{Choice, Importing};

@@ -21,10 +21,7 @@ const PIECE: u64 = 64 << 10;
 
 /// The source of a file's rows. With a worker, `pieces` is the fallback if it fails.
 pub enum Source {
-    Worker {
-        worker: PageWorker,
-        pieces: Rc<Pieces>,
-    },
+    Worker { worker: PageWorker, pieces: Rc<Pieces> },
     Pieces(Rc<Pieces>),
 }
 

@@ -5,12 +5,12 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use super::Report;
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::history::snapshots::Snapshots;
 use crate::ui::platform;
 use crate::ui::widgets::fields::edit;
 use ringscope_page::history::snapshots::{
-    Listed, SnapshotEntry, UnsavedSnapshot, ago, choose_to_delete,
+    Keeper, Listed, SnapshotEntry, UnsavedSnapshot, ago, choose_to_delete,
 };
 use ringscope_page::text;
 
@@ -30,7 +30,7 @@ pub fn Full(homeless: &UnsavedSnapshot, listed: &Listed, report: &Report) -> Htm
         move |_: MouseEvent| report.emit(act(&driver, &entry, &ids))
     };
     let make_room = doing(|driver, entry, ids| {
-        let done = Snapshots::of(driver).make_room(ids).map(|()| {
+        let done = Snapshots::of(driver).change(|keeper| keeper.make_room(ids)).map(|()| {
             platform::focus("take");
             text!("Snapshot “{name}” saved.", name = entry.name)
         });
@@ -50,7 +50,7 @@ pub fn Full(homeless: &UnsavedSnapshot, listed: &Listed, report: &Report) -> Htm
         Snapshots::of(driver).restore_for_reader(entry).map_err(|error| error.message)
     });
     let let_go = doing(|driver, _, _| {
-        Snapshots::of(driver).let_go();
+        Snapshots::of(driver).change(Keeper::let_go);
         Ok(String::new())
     });
     let entry = &homeless.entry;

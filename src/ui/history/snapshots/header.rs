@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::Snapshots;
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::history::SnapshotNotice;
 use crate::ui::widgets::hooks::use_flag;
-use crate::ui::widgets::{use_panel, PanelProps, popovers};
+use crate::ui::widgets::{PanelProps, popovers, use_panel};
 use ringscope_page::address::Destination;
 use ringscope_page::history::SNAPSHOTS;
 use ringscope_page::history::snapshots::{SnapshotEntry, ago};

@@ -12,14 +12,14 @@ use gloo::file::File;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::platform;
-use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::fields::{chosen_files, problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
+use crate::ui::widgets::{PanelProps, use_panel};
 use full::Full;
 pub use header::InHeader;
-use ringscope_page::history::snapshots::{Listed, SnapshotsState, ago};
+use ringscope_page::history::snapshots::{Keeper, Listed, SnapshotsState, ago};
 use ringscope_page::session::{Action, PageSession};
 use ringscope_page::text;
 use row::SnapshotRow;
@@ -115,7 +115,8 @@ fn notice(listed: &Listed) -> Html {
 fn use_clock(ticks: bool) -> u64 {
     let last_tick = use_state(|| 0.0).setter();
     use_effect_with(ticks, move |ticks| {
-        let ticker = ticks.then(|| Interval::new(TICK_MS, move || last_tick.set(js_sys::Date::now())));
+        let ticker =
+            ticks.then(|| Interval::new(TICK_MS, move || last_tick.set(js_sys::Date::now())));
         move || drop(ticker)
     });
     js_sys::Date::now() as u64
@@ -134,8 +135,9 @@ fn undo(shelf: &SnapshotsState, driver: &Handle, report: &Report) -> Html {
         let (driver, report) = (driver.clone(), report.clone());
         move |_: MouseEvent| {
             platform::focus("take");
-            let done =
-                Snapshots::of(&driver).put_back().map(|()| text!("Deletion undone.").to_owned());
+            let done = Snapshots::of(&driver)
+                .change(Keeper::put_back)
+                .map(|()| text!("Deletion undone.").to_owned());
             report.emit(Ok(done.unwrap_or_default()));
         }
     };

@@ -8,7 +8,7 @@ use yew_autoprops::autoprops;
 
 use super::Report;
 use crate::base::tenths;
-use crate::ui::driver::{use_driver, Service, Handle};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::history::snapshots::Snapshots;
 use crate::ui::widgets::with_nodes;
 use ringscope_page::drawing::geometry::Point;
@@ -34,7 +34,7 @@ pub fn SnapshotRow(
         let (entry, driver, report) = (entry.clone(), driver.clone(), report.clone());
         Callback::from(move |event: Event| {
             let name = event.target_unchecked_into::<HtmlInputElement>().value();
-            let done = Snapshots::of(&driver).rename_snapshot(&entry.id, &name);
+            let done = Snapshots::of(&driver).change(|keeper| keeper.rename(&entry.id, &name));
             report.emit(done.map(|()| String::new()).map_err(|error| error.message));
         })
     };
@@ -43,7 +43,7 @@ pub fn SnapshotRow(
         Snapshots::of(driver).export_snapshot(entry).map(|name| text!("Exported as {name}.", name))
     });
     let delete = doing(|driver, entry| {
-        Snapshots::of(driver).delete_snapshot(&entry.id).map(|()| String::new())
+        Snapshots::of(driver).change(|keeper| keeper.delete(&entry.id)).map(|()| String::new())
     });
     let name = &entry.name;
     html! {

@@ -5,7 +5,7 @@ use yew_autoprops::autoprops;
 
 use crate::base::{Error, Result};
 use crate::scenario::Line;
-use crate::ui::driver::{use_driver};
+use crate::ui::driver::use_driver;
 use crate::ui::widgets::fields::{attempt, problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
 use ringscope_page::history::snapshots::Scheduled;

@@ -4,7 +4,7 @@ use crate::ui::widgets::hooks::use_part;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::ui::driver::{use_driver, Handle};
+use crate::ui::driver::{Handle, use_driver};
 use crate::ui::lessons::Handover;
 use crate::ui::lessons::list::{CustomLesson, open_tab};
 use crate::ui::platform::parts::part;

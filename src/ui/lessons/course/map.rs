@@ -1,16 +1,15 @@
 //! The map of the course: its chapters with the reader's progress, and Continue.
 
-
 use yew::prelude::*;
 
 use super::lecturers::{ShareChapter, tools};
 use super::{Index, open, progress_file};
-use crate::ui::driver::{Service, Handle};
+use crate::ui::driver::{Handle, Service};
 use crate::ui::host::controls;
 use crate::ui::lessons::Lessons;
 use crate::ui::lessons::list::open_tab;
-use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::stars::stars;
+use crate::ui::widgets::{PanelProps, use_panel};
 use crate::ui::{platform, practice};
 use ringscope_course::chapters::progress::{self, Progress, Standing};
 use ringscope_course::chapters::{Chapter, Course};

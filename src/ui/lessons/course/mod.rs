@@ -14,7 +14,7 @@ pub use progress_file::LOAD_PROGRESS;
 
 use super::{Handover, open_by_name};
 use crate::base::Result;
-use crate::ui::driver::{large_store, Handle};
+use crate::ui::driver::{Handle, large_store};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::widgets::Draw;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::Index;
 use crate::base::{Error, Result};
-use crate::ui::driver::{Handle};
+use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::platform::parts::{Later, part};
 use crate::ui::widgets::fields::chosen_files;

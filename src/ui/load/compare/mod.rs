@@ -16,9 +16,9 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use crate::sim::ClusterConfig;
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
 use crate::ui::widgets::fields::problem;
 use crate::ui::widgets::hooks::{reveal, use_flag};
+use crate::ui::widgets::{PanelContext, PanelProps, use_panel};
 use crate::ui::{platform, side_by_side};
 use ringscope_page::address::{comparison_of_fragment, sides_of_fragment};
 use ringscope_page::load::comparison::Draft;

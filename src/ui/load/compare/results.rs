@@ -11,7 +11,7 @@ use crate::base::{Duration, tenths};
 use crate::lab::compare::{Compared, csv, percent, remarks};
 use crate::protocol::Capability;
 use crate::travel::Outcomes;
-use crate::ui::driver::{use_driver, Handle};
+use crate::ui::driver::{Handle, use_driver};
 use crate::ui::platform;
 use crate::ui::side_by_side::CopyLink;
 use crate::ui::widgets::drawing::{Chart, on_save};

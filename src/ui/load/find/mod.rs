@@ -4,7 +4,7 @@
 mod result;
 mod words;
 
-use std::cell::{Cell};
+use std::cell::Cell;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -14,11 +14,11 @@ use crate::base::Result;
 use crate::lab::{Alternative, Anomaly, Finding, Rules, Search};
 use crate::sim::ClusterConfig;
 use crate::travel::BranchId;
-use crate::ui::driver::{Handle};
+use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::platform::background::Background;
-use crate::ui::widgets::{use_panel, PanelProps};
 use crate::ui::widgets::fields::edit;
+use crate::ui::widgets::{PanelProps, use_panel};
 use result::result;
 use ringscope_page::load::background::Task;
 use ringscope_page::load::find::{self, Report};
@@ -150,7 +150,8 @@ impl Finder {
             let Position { branch, config, .. } = self.driver.ask(cursor);
             Own { branch, config, found: 0 }
         });
-        let shown = self.driver.change(|session| find::show(session, finding, words::name(anomaly)));
+        let shown =
+            self.driver.change(|session| find::show(session, finding, words::name(anomaly)));
         let found = self.driver.ask(cursor).cluster;
         self.shared.own.set(Some(Own { found, ..own }));
         shown

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::base::{Error, Result};
 use crate::scenario::{Line, Term};
 use crate::sim::KeyPattern;
-use crate::ui::driver::{use_driver, Handle};
+use crate::ui::driver::{Handle, use_driver};
 use crate::ui::widgets::fields::{chosen_value, edit, options, typed_value, unlabelled};
 use ringscope_page::session::{Action, cursor};
 use ringscope_page::{later, text};

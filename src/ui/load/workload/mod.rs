@@ -9,7 +9,7 @@ use crate::base::Duration;
 use crate::scenario::Term;
 use crate::sim::{Running, Workload};
 use crate::ui::driver::Handle;
-use crate::ui::widgets::{use_panel, PanelContext, PanelProps};
+use crate::ui::widgets::{PanelContext, PanelProps, use_panel};
 use knobs::Knobs;
 use ringscope_page::session::lines;
 use ringscope_page::text;

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::screen::Screen;
 use super::{on, select, travel_to};
 use crate::base::EventSeq;
-use crate::ui::driver::{use_driver, Service};
+use crate::ui::driver::{Service, use_driver};
 use crate::ui::widgets::fields::edit;
 use crate::ui::widgets::hooks::use_flag;
 use crate::ui::widgets::roving::rove;

@@ -5,8 +5,8 @@
 //! the whole trace, and paints the visible part. Browsers support elements of up to about ten
 //! million pixels, so a higher trace is scrolled in larger steps.
 
-use std::rc::Rc;
 use std::cell::{Ref, RefCell};
+use std::rc::Rc;
 
 use web_sys::{Element, HtmlCanvasElement};
 use yew::{Callback, NodeRef};
@@ -15,7 +15,7 @@ use super::canvas::Canvas;
 use crate::base::{EventSeq, VirtualTime, tenths};
 use crate::sim::Event;
 use crate::travel::{BranchId, Events};
-use crate::ui::driver::{Routine, Access, Service};
+use crate::ui::driver::{Access, Routine, Service};
 use crate::ui::platform;
 use crate::ui::widgets::drawing::Saved;
 use ringscope_page::drawing::geometry::Point;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::{quorums, solved};
 use crate::homework::{Api, CourseSystem, Point, Student, package};
-use ringscope_page::storage::{SharedStorage, MemoryTexts};
+use ringscope_page::storage::{MemoryTexts, SharedStorage};
 
 type Values = BTreeMap<String, String>;
 
@@ -61,7 +61,8 @@ impl Moodle {
         self.0.borrow_mut().sessions += 1;
         let now = self.0.borrow().sessions;
         let (course, work) = CourseSystem::open(api, &assignment.title, now).unwrap();
-        let storage = earlier.and_then(|it| it.storage).or(Some(SharedStorage::new(MemoryTexts::default())));
+        let storage =
+            earlier.and_then(|it| it.storage).or(Some(SharedStorage::new(MemoryTexts::default())));
         let mut student =
             Student::new((assignment.into(), Default::default()), work, Some(course), storage);
         student.store(false).unwrap();

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::practice::{Exercise, Input, Kind as Skill, Mistake, Move, Reply};
-use ringscope_page::storage::{TextStorage, SharedStorage, MemoryTexts};
+use ringscope_page::storage::{MemoryTexts, SharedStorage, TextStorage};
 
 const RING: &str = "replicas positions=64 tokens='A:4 B:21,50 C:38' n=2 keys='3 21 40'";
 

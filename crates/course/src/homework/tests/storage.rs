@@ -2,7 +2,7 @@
 
 use super::{quorums, read};
 use crate::homework::{Assignment, Home, Point, Student, Submission, Task};
-use ringscope_page::storage::{SharedStorage, MemoryTexts};
+use ringscope_page::storage::{MemoryTexts, SharedStorage};
 
 /// A browser's storage.
 struct Browser(Option<SharedStorage>);

@@ -193,9 +193,7 @@ impl World {
                 self.judge_page(request, asked, page, began)
             }
             _ => match self.judge_item(request, answer, &expected) {
-                Verdict::Fresh if !is_write && self.may_lack_origin(&expected) => {
-                    Verdict::Unknown
-                }
+                Verdict::Fresh if !is_write && self.may_lack_origin(&expected) => Verdict::Unknown,
                 verdict => verdict,
             },
         };

@@ -12,6 +12,7 @@
 //! | module | contents |
 //! |---|---|
 //! | [`entry`] | the list entry of a snapshot, and its encoding |
+//! | [`keeper`] | the snapshots of a tab: stored, waiting for room, deleted and scheduled |
 //! | [`packed`] | bytes as text, 15 bits to a UTF-16 unit |
 //! | [`text_store`] | snapshots in a storage of texts |
 //! | [`space`] | how full the storage is, and which snapshots to delete for a new one |
@@ -20,6 +21,7 @@
 //! | [`state`] | the state that the Snapshots panel shows |
 
 pub mod entry;
+pub mod keeper;
 pub mod packed;
 pub mod picture;
 pub mod restoring;
@@ -28,6 +30,7 @@ pub mod state;
 pub mod text_store;
 
 pub use entry::{SnapshotEntry, ago};
+pub use keeper::{Keeper, Taken};
 pub use picture::{PictureNode, PictureState};
 pub use space::{StorageUse, choose_to_delete};
 pub use state::{Scheduled, SnapshotsState, UnsavedSnapshot};

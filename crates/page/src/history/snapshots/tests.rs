@@ -272,3 +272,48 @@ fn elapsed_time_is_formatted_in_words() {
     }
     assert_eq!(ago(5, 10), "just now", "another tab's clock may be ahead");
 }
+
+/// Returns a keeper whose storage has room for two snapshots, and has the snapshots `a` and `b`.
+fn full_keeper() -> Keeper {
+    let (first, bytes) = entry("a", 1);
+    let mut keeper = Keeper::new(Box::new(Small::of(weight(&first, bytes.len()) * 5 / 2).tab()));
+    for (entry, bytes) in [entry("a", 1), entry("b", 2)] {
+        keeper.keep(Taken { entry, bytes }).unwrap();
+    }
+    keeper
+}
+
+fn stored_ids(keeper: &mut Keeper) -> Vec<String> {
+    keeper.survey().listed.entries.into_iter().map(|entry| entry.id).collect()
+}
+
+#[test]
+fn a_snapshot_without_room_waits_until_just_enough_is_deleted() {
+    let (mut keeper, (entry, bytes)) = (full_keeper(), entry("c", 3));
+    assert!(keeper.keep(Taken { entry, bytes: bytes.clone() }).is_err());
+    assert_eq!(keeper.bytes("c").unwrap(), bytes);
+    keeper.make_room(&["a".to_owned(), "b".to_owned()]).unwrap();
+    assert_eq!(stored_ids(&mut keeper), ["c", "b"]);
+    assert!(keeper.survey().homeless.is_none());
+}
+
+#[test]
+fn deletions_that_make_too_little_room_are_taken_back() {
+    let (mut keeper, (entry, bytes)) = (full_keeper(), entry("huge", 3));
+    assert!(keeper.keep(Taken { entry, bytes: bytes.repeat(9) }).is_err());
+    assert!(keeper.make_room(&["a".to_owned(), "b".to_owned()]).is_err());
+    assert_eq!(stored_ids(&mut keeper), ["b", "a"]);
+    assert_eq!(keeper.survey().homeless.unwrap().entry.id, "huge");
+}
+
+#[test]
+fn a_discarded_snapshot_comes_back_like_a_deleted_one() {
+    let (mut keeper, (entry, bytes)) = (full_keeper(), entry("c", 3));
+    assert!(keeper.keep(Taken { entry, bytes }).is_err());
+    keeper.let_go();
+    keeper.delete("a").unwrap();
+    keeper.put_back().unwrap();
+    assert_eq!(stored_ids(&mut keeper), ["b", "a"]);
+    assert!(keeper.put_back().is_err());
+    assert_eq!(keeper.survey().homeless.unwrap().entry.id, "c");
+}
