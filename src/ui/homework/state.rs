@@ -164,7 +164,7 @@ impl Homework {
         self.spawn(async move |this| {
             let (mut is_grading, is_one) = (this.shown.get() == Some(GRADE), files.len() == 1);
             let (mut assignments, mut others) = (Vec::new(), Vec::new());
-            for (name, file) in files.into_iter().filter(|it| !download::is_hidden(&it.0)) {
+            for (name, file) in files.into_iter().filter(|(name, _)| !download::is_hidden(name)) {
                 if download::is_zip(&name) {
                     is_grading = true;
                     this.receive_zip(&name, &file)

@@ -252,7 +252,9 @@ fn views(scene: &Scene, facts: &NodeFacts, node: NodeId, driver: &Handle) -> Htm
     let seats = scene.seats();
     let peers = (0..).map(NodeId).zip(&facts.phis);
     let peers = peers.filter(|(peer, _)| *peer != node && seats.seat(*peer).is_some());
-    let summary = match status.suspects.len() {
+    // A node that has left the ring sends no gossip.
+    let suspects = status.suspects.iter().filter(|peer| seats.seat(**peer).is_some());
+    let summary = match suspects.count() {
         0 => text!("Failure detector: no nodes suspected").to_owned(),
         count => text!(
             "Failure detector: {count} of {all} nodes suspected",

@@ -1,91 +1,17 @@
 //! The panel with an explanation: its steps, its rule, and What if.
 
-use std::cell::{Cell, RefCell};
-use std::rc::Rc;
-
 use yew::prelude::*;
-use yewdux::{Dispatch, Store};
+use yewdux::use_store_value;
 
-use crate::ui::driver::{Access, Handle, Routine, Service};
+use super::explainer::{Explainer, Explanation};
+use crate::ui::driver::{Handle, Service, use_driver};
 use crate::ui::widgets::hooks::reveal;
-use crate::ui::widgets::{PanelContext, PanelProps, tone_class, use_panel};
+use crate::ui::widgets::tone_class;
 use crate::ui::{lessons, platform};
 use ringscope_page::address::Activity;
 use ringscope_page::session::PageSession;
 use ringscope_page::text;
-use ringscope_page::why::{RowView, StepView, Why, WhyView};
-
-/// The work on replays between two frames, in milliseconds.
-const SLICE_MS: f64 = 8.0;
-
-#[derive(Clone, Default, PartialEq, Store)]
-struct Explanation {
-    is_open: bool,
-    view: WhyView,
-}
-
-/// Owns the replays.
-struct Explainer {
-    driver: Access,
-    why: RefCell<Why>,
-    shown: Dispatch<Explanation>,
-    is_replaying: Cell<bool>,
-}
-
-impl Service for Explainer {
-    fn new(driver: Access) -> Self {
-        Self {
-            shown: driver.store(),
-            driver,
-            why: RefCell::default(),
-            is_replaying: Cell::new(false),
-        }
-    }
-
-    fn as_routine(self: Rc<Self>) -> Option<Rc<dyn Routine>> {
-        Some(self)
-    }
-}
-
-impl Routine for Explainer {
-    fn before_view(&self) {
-        if self.shown.get().is_open {
-            self.change(|why, session| _ = why.follow(session));
-        }
-    }
-}
-
-impl Explainer {
-    fn change(&self, change: impl FnOnce(&mut Why, &mut PageSession)) {
-        change(&mut self.why.borrow_mut(), &mut self.driver.session_mut());
-        self.show();
-    }
-
-    fn show(&self) {
-        let view = self.why.borrow().view(&self.driver.session());
-        self.shown.reduce_mut(|it| it.view = view);
-    }
-
-    /// Runs the replays in slices, until each row has its outcome.
-    fn replay(self: Rc<Self>) {
-        if self.is_replaying.replace(true) {
-            return;
-        }
-        wasm_bindgen_futures::spawn_local(async move {
-            while self.is_replaying.get() {
-                platform::breathe().await;
-                let (has_time, mut progress) = (platform::slice(SLICE_MS), Some(false));
-                while progress == Some(false) && has_time() {
-                    progress = self.why.borrow_mut().advance(&self.driver.session());
-                }
-                self.is_replaying.set(progress.is_some());
-                if progress == Some(true) {
-                    self.show();
-                }
-            }
-        });
-    }
-}
+use ringscope_page::why::{RowView, StepView, Why};
 
 fn on<E: 'static>(
     driver: &Handle,
@@ -95,17 +21,16 @@ fn on<E: 'static>(
 }
 
 #[component]
-pub fn WhyPanel(props: &PanelProps) -> Html {
-    let PanelContext { driver, .. } = &use_panel(props);
+pub fn WhyPanel() -> Html {
+    let driver = &use_driver();
     let explainer = Explainer::of(driver);
-    let view = &driver.get::<Explanation>().view;
+    let view = &use_store_value::<Explanation>().view;
     use_effect_with(driver.clone(), |driver| {
         let explainer = Explainer::of(driver);
-        explainer.shown.reduce_mut(|it| it.is_open = true);
+        explainer.open();
         platform::focus_in_place_when_drawn("why-question");
         move || {
-            explainer.shown.reduce_mut(|it| it.is_open = false);
-            explainer.change(Why::close);
+            explainer.close();
             if platform::is_nothing_focused() {
                 platform::focus_in_place("why");
                 // On a phone, the reader has scrolled down to the steps.

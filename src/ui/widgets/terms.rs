@@ -20,7 +20,7 @@ part!(
 
 /// The language that was asked for last, and its glossary once that has arrived.
 #[derive(Default)]
-pub struct Meanings {
+struct Meanings {
     language: &'static str,
     glossary: Rc<Glossary>,
 }
@@ -30,6 +30,7 @@ impl Store for Meanings {
         Self::default()
     }
 
+    /// The first text with terms asks for the glossary while it is drawn.
     fn should_notify(&self, _: &Self) -> bool {
         !self.glossary.0.is_empty()
     }

@@ -77,6 +77,12 @@ struct Latest {
     is_over: bool,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Progress {
+    Replaying,
+    RowDone,
+}
+
 #[derive(Default)]
 pub struct Why {
     shown: Option<Result<Shown, String>>,
@@ -168,9 +174,9 @@ impl Why {
         Some(&self.shown.as_ref()?.as_ref().ok()?.explanation)
     }
 
-    /// Does a few milliseconds of work on the replays. Returns whether a row has got its outcome; None if
-    /// all have one, or the explained branch is not open.
-    pub fn advance(&mut self, session: &PageSession) -> Option<bool> {
+    /// Does a few milliseconds of work on the replays. Returns none if all rows have their outcome, or the
+    /// explained branch is not open.
+    pub fn advance(&mut self, session: &PageSession) -> Option<Progress> {
         let Shown { explanation, branch, rows, .. } = self.shown.as_mut()?.as_mut().ok()?;
         let count = shown_rows(explanation, rows);
         let mut open = rows.iter_mut().zip(&explanation.what_ifs).take(count);
@@ -178,9 +184,11 @@ impl Why {
         let Row::Running(replay) = row else {
             let history = Some(session.history()).filter(|it| it.branch().id == *branch)?;
             *row = Row::Running(Box::new(what_if.replay(history)?));
-            return Some(false);
+            return Some(Progress::Replaying);
         };
-        Some(replay.advance().map(|outcome| *row = Row::Done(outcome)).is_some())
+        let Some(outcome) = replay.advance() else { return Some(Progress::Replaying) };
+        *row = Row::Done(outcome);
+        Some(Progress::RowDone)
     }
 
     /// Marks the place of a step in the picture.
