@@ -52,7 +52,10 @@ export async function launchWebKit() {
     /** Runs a function in the page, and returns its result. */
     evaluate,
     /** Runs a function in the page until its result is true, and returns that. */
-    waitFor: (run, ...args) => poll(`${run} ${args}`, () => evaluate(run, ...args)),
+    waitFor: (run, ...args) =>
+      poll(`${run} ${args}`, () => evaluate(run, ...args)).catch(async (cause) => {
+        throw new Error(`${cause.message}\nThe page says: ${await evaluate(() => document.body.innerText)}`, { cause });
+      }),
     async click(selector) {
       const [id] = Object.values(await post("/element", { using: "css selector", value: selector }));
       await post(`/element/${id}/click`);

@@ -96,7 +96,7 @@ pub fn present_steps(panel: &PanelContext, last: Html) -> Html {
 }
 
 fn button(panel: &PanelContext, suggestion: Suggestion, is_next: bool, has_key: bool) -> Html {
-    let Suggestion { title, key, .. } = suggestion.clone();
+    let (title, key) = (suggestion.title.clone(), suggestion.key);
     let onclick = panel.driver.on_click(move |driver| Suggestions::of(driver).follow(&suggestion));
     html! {
         <button type="button" class={classes!("next", is_next.then_some("primary"))} data-step={key} {onclick}>

@@ -1,12 +1,13 @@
 //! Notices over the page. They take no space in the layout, so nothing moves when they appear or
 //! disappear.
 
+use crate::ui::driver::Handle;
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
-use yewdux::Store;
+use yewdux::{Dispatch, Store};
 
 use super::app::Page;
 use crate::travel::BranchId;
@@ -138,17 +139,30 @@ fn snapshot(page: &Page) -> Option<Html> {
     ))
 }
 
-/// Whether the reader has been told that an embed saves nothing.
+/// What needs no notice any more.
 #[derive(Clone, Default, PartialEq, Store)]
-struct KnowsUnsaved(bool);
+struct Known {
+    /// Whether the reader has been told that an embed saves nothing.
+    is_unsaved: bool,
+    /// The newest branch that they know of.
+    fork: Option<BranchId>,
+}
+
+fn known(driver: &Handle) -> Dispatch<Known> {
+    // A branch that the script of the address has started is no change by the user.
+    let fork = || driver.ask(newest_fork).map(|fork| fork.branch);
+    driver.init_store(|| Known { is_unsaved: false, fork: fork() });
+    driver.store()
+}
 
 /// The notice at the first change of an embedded cluster.
 fn unsaved_embed(page: &Page) -> Option<Html> {
-    let (knows, driver) = (page.driver.store::<KnowsUnsaved>(), &page.driver);
+    let (known, driver) = (known(&page.driver), &page.driver);
     let is_changed = driver.ask(|session: &PageSession| session.edited_branches().next().is_some());
-    let is_due = is_changed && !knows.get().0 && page.view.live.is_none() && !page.layout.is_task();
+    let is_due =
+        is_changed && !known.get().is_unsaved && page.view.live.is_none() && !page.layout.is_task();
     (is_due && saving::is_embedded()).then_some(())?;
-    let close = knows.set_callback(|()| KnowsUnsaved(true));
+    let close = known.reduce_mut_callback(|it| it.is_unsaved = true);
     let mut words = text!("This embedded cluster does not save your changes.").to_owned();
     if page.layout.shows(Panel::Snapshots) {
         words = words + " " + text!("To keep them, take a snapshot under History.");
@@ -156,24 +170,18 @@ fn unsaved_embed(page: &Page) -> Option<Html> {
     Some(toast("frame-unsaved", words, None, close))
 }
 
-/// The newest branch that needs no notice any more.
-#[derive(Clone, Default, PartialEq, Store)]
-struct KnownFork(Option<BranchId>);
-
 /// The notice that a change in the past has started a branch, with the way back.
 fn fork(page: &Page) -> Option<Html> {
-    let fork = page.driver.ask(newest_fork);
-    // A branch that the script of the address has started is no change by the user.
-    page.driver.init_store(|| KnownFork(fork.as_ref().map(|it| it.branch)));
-    let known = page.driver.store::<KnownFork>();
-    let fork = fork.filter(|fork| Some(fork.branch) > known.get().0)?;
+    let known = known(&page.driver);
+    let fork = page.driver.ask(newest_fork).filter(|fork| Some(fork.branch) > known.get().fork)?;
+    let branch = fork.branch;
+    let close = known.reduce_mut_callback(move |it| it.fork = Some(branch));
     // A replay has its own way back.
     if page.layout.explains() || page.view.replayed_change.is_some() {
-        known.set(KnownFork(Some(fork.branch)));
+        close.emit(());
         return None;
     }
-    let ((parent, from), branch) = (fork.from, fork.branch);
-    let close = known.set_callback(move |()| KnownFork(Some(branch)));
+    let (parent, from) = fork.from;
     let (driver, closed) = (page.driver.clone(), close.clone());
     let back = Callback::from(move |_| {
         driver.perform(Action::SwitchBranch(parent));

@@ -24,7 +24,7 @@ const DELIVERED_WITHIN: Duration = Duration::from_ms(10_000);
 const GATE: &str = "gate";
 
 /// A suggested step.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Debug, PartialEq)]
 pub struct Suggestion {
     /// The label of its button.
     pub title: String,
@@ -44,13 +44,13 @@ impl Suggestion {
     }
 
     fn played(title: impl Into<String>, key: &'static str, acts: Vec<Act>) -> Self {
-        let lines = acts.iter().flat_map(|act| act.lines.clone()).collect();
+        let lines = acts.iter().flat_map(|act| act.lines.iter().cloned()).collect();
         Self { title: title.into(), key, lines, acts, submits_form: false }
     }
 }
 
 fn act(title: impl Into<String>, caption: impl Into<String>, lines: Vec<Line>) -> Act {
-    Act { title: title.into(), caption: caption.into(), lines }
+    Act { title: title.into(), caption: caption.into(), lines: lines.into() }
 }
 
 fn run_for(span: Duration) -> Line {

@@ -3,6 +3,8 @@
 //! The session only says which commands are due. The caller runs them like any other, so they can go to
 //! the cluster of a server as well. Any other command, and any jump of the cursor, ends a demonstration.
 
+use std::rc::Rc;
+
 use super::PageSession;
 use super::pace::Speed;
 use ringscope_scenario::Line;
@@ -15,7 +17,8 @@ const READING_MS: f64 = 2_600.0;
 pub struct Act {
     pub title: String,
     pub caption: String,
-    pub lines: Vec<Line>,
+    /// Shared, because copying a list of lines would add much code to the first screen.
+    pub lines: Rc<[Line]>,
 }
 
 pub(super) struct Demo {
@@ -31,7 +34,7 @@ pub(super) struct Demo {
 impl PageSession {
     pub fn begin_demo(&mut self, acts: Vec<Act>) {
         self.end_demo();
-        if acts.iter().flat_map(|act| &act.lines).any(|line| matches!(line, Line::Put { .. })) {
+        if acts.iter().flat_map(|act| &*act.lines).any(|line| matches!(line, Line::Put { .. })) {
             self.finish_write();
         }
         self.demo = Some(Demo { acts, begun: 0, due: Vec::new(), reading_ms: 0.0 });
@@ -62,12 +65,12 @@ impl PageSession {
     }
 
     /// Begins the next step if its time has come, and returns its commands.
-    pub fn take_due_lines(&mut self) -> Vec<Line> {
+    pub fn take_due_lines(&mut self) -> Rc<[Line]> {
         let demo = self.demo.as_mut().filter(|demo| demo.reading_ms <= 0.0);
         let Some(demo) = demo.filter(|demo| demo.begun < demo.acts.len()) else {
-            return Vec::new();
+            return Rc::default();
         };
-        let lines = demo.acts[demo.begun].lines.clone();
+        let lines = Rc::clone(&demo.acts[demo.begun].lines);
         demo.due = lines.iter().map(Line::to_string).collect();
         (demo.begun, demo.reading_ms) = (demo.begun + 1, READING_MS);
         lines

@@ -41,8 +41,8 @@ pub const STALE_READ: &str = r#"cluster nodes=5 vnodes=4 r=1 w=1 seed=7 routing=
 fn watch(session: &mut PageSession, mut look: impl FnMut(&PageSession)) -> f64 {
     let mut frames = 0;
     while session.is_animating() {
-        for line in session.take_due_lines() {
-            session.run(&line, ClientId(0)).unwrap();
+        for line in session.take_due_lines().iter() {
+            session.run(line, ClientId(0)).unwrap();
         }
         session.frame(16.0, &mut || true);
         look(session);

@@ -73,8 +73,8 @@ fn the_suggested_crash_plays_each_cause_before_its_effect() {
         session.begin_demo(suggestions(&Scene::of(&session)).swap_remove(1).acts);
         let (mut pictures, mut details) = (Vec::new(), String::new());
         while session.is_animating() {
-            for line in session.take_due_lines() {
-                session.run(&line, ClientId(0)).unwrap();
+            for line in session.take_due_lines().iter() {
+                session.run(line, ClientId(0)).unwrap();
             }
             session.frame(100.0, &mut || true);
             pictures.push(drawn(Kind::Log, &session));
