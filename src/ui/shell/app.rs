@@ -52,9 +52,9 @@ pub fn App(props: &AppProps) -> Html {
     use_results(&driver, &layout);
     let (handle, is_board) = (driver.clone(), view.scene.board.is_some());
     let on_node = use_callback((is_board, layout.tab()), move |node: NodeId, (is_board, tab)| {
-        let feature = tab.and_then(|tab| handle.open_in(tab));
+        let activity = tab.and_then(|tab| handle.open_in(tab));
         match is_board {
-            _ if feature.is_some_and(|it| it.takes_click(node)) => {}
+            _ if activity.is_some_and(|it| it.takes_click(node)) => {}
             // In a game, a node has a menu in place of the inspector.
             true => handle.perform(Action::Select(Some(Selection::Node(node)))),
             false => handle.select(Some(Selection::Node(node))),
@@ -132,7 +132,7 @@ fn use_views(driver: &Handle, view: &UseStateHandle<Rc<View>>, layout: &Layout) 
 /// The ring with its status and the suggested steps. On a narrow page, the timeline can replace the
 /// ring.
 fn ring_card(page: &Page, room: NodeRef) -> Html {
-    let (layout, props) = (&page.layout, page.panel(false));
+    let (layout, panel) = (&page.layout, page.panel(false));
     let may_choose = layout.shows(Panel::Trace) && !page.view.scene.has_secret();
     let has_diagram = page.view.scene.board.as_ref().is_some_and(|it| it.shows == Shows::Diagram);
     let is_beside = layout.has_room_for_view();
@@ -160,19 +160,19 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
                     on_node={page.on_node.clone()}
                     room={room.clone()}
                 />
-                { frame.fill(Slot::Moves(room.clone()), &props) }
+                { frame.fill(Slot::Moves(room.clone()), &panel) }
             </div>
-            if has_timeline { <div class="time-pane">{ timeline(&props, &page.on_node) }</div> }
-            if has_item { <Alone kind={Kind::Item} panel={props.props()} class="is-first" /> }
+            if has_timeline { <div class="time-pane">{ timeline(&panel, &page.on_node) }</div> }
+            if has_item { <Alone kind={Kind::Item} panel={panel.props()} class="is-first" /> }
             if is_lesson || page.view.scene.board.is_some() {
-                if !layout.explains() { { frame.fill(Slot::Board, &props) } }
+                if !layout.explains() { { frame.fill(Slot::Board, &panel) } }
                 if is_lesson { { strip(page) } }
             } else if let Some(bar) = load::BAR.get().filter(|_| has_traffic) {
-                { bar(&props) }
+                { bar(&panel) }
             } else if *layout.presents {
-                if layout.tab().is_none() { { present_steps(&props, send_traffic(page)) } }
+                if layout.tab().is_none() { { present_steps(&panel, send_traffic(page)) } }
             } else {
-                { next_steps(&props, send_traffic(page)) }
+                { next_steps(&panel, send_traffic(page)) }
             }
         </section>
     }

@@ -100,7 +100,7 @@ fn cue_of(event: &KeyboardEvent, layout: &Layout) -> Option<Cue> {
 fn follow(cue: Cue, driver: &Handle, layout: &Layout) {
     layout.drawer.set(None);
     match (layout.open_activity(), cue) {
-        (Some(feature), _) => feature.take_cue(cue),
+        (Some(activity), _) => activity.take_cue(cue),
         (None, Cue::Next) => driver.perform(Action::Step),
         (None, Cue::Back) => driver.perform(Action::StepBack),
         (None, Cue::Answer) => {}

@@ -128,10 +128,10 @@ fn body(page: &Page, tab: Tab, open: Tab) -> Html {
 
 /// The result strip of the open place.
 fn result(page: &Page, open: Tab) -> Html {
-    let props = page.panel(false);
-    match command_status(&props, PLACES[place_of(open)]) {
+    let panel = page.panel(false);
+    match command_status(&panel, PLACES[place_of(open)]) {
         Some(status) => strip(&status, None, Html::default()),
-        None => (parts::panels_beside(open).result)(&props),
+        None => (parts::panels_beside(open).result)(&panel),
     }
 }
 
