@@ -453,7 +453,8 @@ fn replication_deletes_nothing_that_was_never_written() {
 
 #[test]
 fn a_snapshot_does_not_know_the_writes_that_were_lost_before_it() {
-    let script = r#"table T id
+    let script = r#"cluster nodes=3
+        table T id
         clock A skew=5s
         put T k '{"v":1}' via=A
         put T k '{"v":2}' via=B
