@@ -1,8 +1,11 @@
 //! Mounts components in the browser's document, for their tests.
 
 use std::cell::Cell;
+use std::pin::pin;
 use std::rc::Rc;
+use std::task::Waker;
 
+use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, EventInit, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -30,13 +33,20 @@ pub fn count_views(driver: &Handle) -> Rc<Cell<u32>> {
 
 /// Waits until all changes so far are drawn.
 pub async fn drawn() {
+    // On a busy machine, Yew draws in several tasks, and its effects can change more.
+    let mut context = std::task::Context::from_waker(Waker::noop());
     platform::pause(0).await;
+    while pin!(yew::scheduler::flush()).poll(&mut context).is_pending() {
+        platform::pause(0).await;
+    }
 }
 
 /// Components in the document. Dropping it removes them.
 pub struct Mounted {
     root: Element,
     app: Option<AppHandle<DriverProvider>>,
+    /// As in the page, a form does not navigate.
+    _submits: EventListener,
 }
 
 impl Mounted {
@@ -46,7 +56,7 @@ impl Mounted {
         let props = DriverProviderProps { driver: driver.clone(), children };
         let app = Renderer::with_root_and_props(root.clone(), props).render();
         drawn().await;
-        Self { root, app: Some(app) }
+        Self { root, app: Some(app), _submits: platform::cancel_submits() }
     }
 
     pub fn find<T: JsCast>(&self, selector: &str) -> T {
@@ -64,12 +74,16 @@ impl Mounted {
 
     /// Gives a field or a list a value, as the reader would.
     pub async fn enter(&self, selector: &str, value: &str) {
-        let (field, init) = (self.find::<HtmlInputElement>(selector), EventInit::new());
-        field.set_value(value);
+        self.find::<HtmlInputElement>(selector).set_value(value);
+        self.dispatch(selector, "input").await;
+        self.dispatch(selector, "change").await;
+    }
+
+    pub async fn dispatch(&self, selector: &str, event: &str) {
+        let init = EventInit::new();
         init.set_bubbles(true);
-        for name in ["input", "change"] {
-            field.dispatch_event(&Event::new_with_event_init_dict(name, &init).unwrap()).unwrap();
-        }
+        let event = Event::new_with_event_init_dict(event, &init).unwrap();
+        self.find::<Element>(selector).dispatch_event(&event).unwrap();
         drawn().await;
     }
 }

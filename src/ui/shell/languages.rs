@@ -1,8 +1,8 @@
 //! The language of the page, and the menu to change it.
 //!
 //! `www/language.js` chooses the language before anything is shown, and writes it into `<html
-//! lang>`. Texts are looked up while the page is drawn, so a change of language redraws the whole
-//! page. The run is not affected.
+//! lang>`. Texts are looked up while the page is drawn, so a change of language replaces all
+//! components. The run and the stores stay.
 
 use yew::prelude::*;
 

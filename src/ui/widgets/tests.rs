@@ -11,7 +11,7 @@ use super::{missing, with_nodes};
 use crate::scenario::parse;
 use crate::ui::driver::use_driver;
 use crate::ui::platform::parts::{NotLoaded, Part, PartState};
-use crate::ui::testing::{Mounted, drawn, driver};
+use crate::ui::testing::{Mounted, driver};
 
 #[component]
 fn Form() -> Html {
@@ -116,8 +116,7 @@ async fn one_popover_is_open_until_the_focus_leaves_it() {
     let open = || ["#one", "#other"].map(|it| page.find::<Element>(it).has_attribute("open"));
     open_by_id("other");
     assert_eq!(open(), [false, true]);
-    page.find::<HtmlElement>("input").focus().unwrap();
-    drawn().await;
+    page.dispatch("input", "focusin").await;
     assert_eq!(open(), [false, false]);
 }
 

@@ -8,6 +8,7 @@ pub mod comparison;
 pub mod defence;
 pub mod find;
 pub mod hottest;
+pub mod knobs;
 pub mod traffic;
 
 use crate::address::{Panel, Place, Tab};

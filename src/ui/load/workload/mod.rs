@@ -1,6 +1,8 @@
 //! The Workload tab: the charts of traffic, its choices, and the form for any other workload.
 
 mod knobs;
+#[cfg(test)]
+mod tests;
 mod traffic;
 
 use yew::prelude::*;
