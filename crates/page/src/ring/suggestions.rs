@@ -30,9 +30,9 @@ pub struct Suggestion {
     pub title: String,
     /// The key for the step in present mode.
     pub key: &'static str,
-    /// All its commands.
+    /// Its commands, if they are run at once.
     pub lines: Vec<Line>,
-    /// The same commands in captioned steps. Empty if they are run at once.
+    /// Its commands, if they are played in captioned steps.
     pub acts: Vec<Act>,
     /// Whether it does the same as Put in the item form, and so has no commands of its own.
     pub submits_form: bool,
@@ -44,8 +44,7 @@ impl Suggestion {
     }
 
     fn played(title: impl Into<String>, key: &'static str, acts: Vec<Act>) -> Self {
-        let lines = acts.iter().flat_map(|act| act.lines.iter().cloned()).collect();
-        Self { title: title.into(), key, lines, acts, submits_form: false }
+        Self { title: title.into(), key, lines: Vec::new(), acts, submits_form: false }
     }
 }
 
