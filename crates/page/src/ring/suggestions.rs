@@ -24,7 +24,7 @@ const DELIVERED_WITHIN: Duration = Duration::from_ms(10_000);
 const GATE: &str = "gate";
 
 /// A suggested step.
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Suggestion {
     /// The label of its button.
     pub title: String,
