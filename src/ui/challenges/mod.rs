@@ -16,13 +16,12 @@ mod state;
 use yew::prelude::*;
 
 use super::driver::{Handle, Service};
-use super::lessons::Handover;
 use super::platform;
 use super::platform::parts::{Later, part};
 use super::widgets::frame::{self, Enter, Frame};
 use super::widgets::goals::goal;
 use super::widgets::hooks::reveal;
-use super::widgets::{Draw, Fill, PanelContext, PanelProps, Slot, use_panel};
+use super::widgets::{Draw, Fill, Handover, PanelContext, PanelProps, Slot, use_panel};
 use ringscope_page::address::{Activity, Destination};
 use ringscope_page::learn::CHALLENGES;
 use ringscope_page::text;

@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
-use super::Handover;
 use super::state::Lessons;
 use crate::lab::challenge::File;
 use crate::lesson::Lesson;
 use crate::scenario;
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
-use crate::ui::widgets::draft;
+use crate::ui::widgets::{Handover, draft};
 use ringscope_course::lessons::origin::DRAFT;
 use ringscope_course::lessons::prose::RingPlace;
 use ringscope_course::lessons::{Check, LessonProgress, Origin};

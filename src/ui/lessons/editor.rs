@@ -5,7 +5,6 @@ use std::rc::Rc;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::Handover;
 use super::authoring::{DRAFT_KEY, EDITOR};
 use super::claims::Claims;
 use super::drafts::{self, OtherDrafts};
@@ -17,7 +16,7 @@ use crate::ui::platform;
 use crate::ui::widgets::code_field::CodeField;
 use crate::ui::widgets::fields::edit;
 use crate::ui::widgets::hooks::{use_flag, use_text};
-use crate::ui::widgets::{PanelProps, draft as stored};
+use crate::ui::widgets::{Handover, PanelProps, draft as stored};
 use crate::ui::widgets::{manual, use_panel};
 use ringscope_course::homework::Task;
 use ringscope_course::lessons::draft::EXAMPLE;

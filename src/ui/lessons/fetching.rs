@@ -1,10 +1,10 @@
 //! Fetches the text of a lesson from its name, its address or its file.
 
+use crate::ui::widgets::Handover;
 use std::rc::Rc;
 
 use gloo::file::File;
 
-use super::Handover;
 use super::place::{has_place_in_tab, lesson_of_entry, place_in_tab};
 use super::state::Lessons;
 use crate::lab::challenge;

@@ -11,7 +11,6 @@ mod fetching;
 mod focus;
 mod foot;
 mod goal;
-mod handover;
 mod head;
 mod identity;
 mod lesson;
@@ -27,7 +26,6 @@ mod state;
 
 use yew::prelude::*;
 
-pub use handover::Handover;
 pub use identity::open_task_id;
 pub use list::open_tab;
 pub use prose::markdown;

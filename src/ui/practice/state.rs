@@ -1,7 +1,7 @@
 //! The open round of exercises. The address has its line, except in a frame, whose history belongs to its
 //! host. The storage of the tab has the reader's place in it, for Reload, Back and Forward.
 
-use crate::ui::lessons::Handover;
+use crate::ui::widgets::Handover;
 use std::cell::Cell;
 use std::rc::Rc;
 

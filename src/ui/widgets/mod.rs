@@ -7,6 +7,7 @@ pub mod drawing;
 pub mod fields;
 pub mod frame;
 pub mod goals;
+mod handover;
 pub mod hooks;
 pub mod links;
 pub mod manual;
@@ -22,6 +23,7 @@ pub mod terms;
 #[cfg(test)]
 mod tests;
 
+pub use handover::Handover;
 pub use panel::{
     Draw, Fill, PanelContext, PanelProps, PlacePanels, Slot, TabPanel, draw, missing, use_panel,
 };

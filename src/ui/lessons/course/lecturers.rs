@@ -5,11 +5,10 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use crate::ui::driver::{Handle, use_driver};
-use crate::ui::lessons::Handover;
 use crate::ui::lessons::list::{CustomLesson, open_tab};
 use crate::ui::platform::parts::part;
 use crate::ui::share::{CopyBlock, local_notice};
-use crate::ui::widgets::manual;
+use crate::ui::widgets::{Handover, manual};
 use crate::ui::{platform, widgets};
 use ringscope_page::address::Tab;
 use ringscope_page::help;

@@ -12,12 +12,12 @@ use yew::prelude::*;
 pub use map::map;
 pub use progress_file::LOAD_PROGRESS;
 
-use super::{Handover, open_by_name};
+use super::open_by_name;
 use crate::base::Result;
 use crate::ui::driver::{Handle, large_store};
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
-use crate::ui::widgets::Draw;
+use crate::ui::widgets::{Draw, Handover};
 use ringscope_course::chapters::{Course, progress};
 use ringscope_course::lessons::Listed;
 use ringscope_course::lessons::index::Kind;

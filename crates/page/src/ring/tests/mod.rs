@@ -424,7 +424,7 @@ fn a_deleted_flight_is_read_or_written_again_with_a_gate() {
 #[test]
 fn a_suggested_write_counts_runways_only_in_an_airport() {
     let session = played("cluster replication=leader\ntable Seats seat\nput Seats 12A '{}'");
-    let write = suggestions(&Scene::of(&session))[1].lines[0].to_string();
+    let write = suggestions(&Scene::of(&session))[1].acts[0].lines[0].to_string();
     assert_eq!(write, r#"put Seats 12A '{"edits":1}'"#);
 }
 
