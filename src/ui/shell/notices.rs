@@ -139,10 +139,10 @@ fn snapshot(page: &Page) -> Option<Html> {
     ))
 }
 
-/// What needs no notice any more.
+/// The notices that the reader has seen.
 #[derive(Clone, Default, PartialEq, Store)]
 struct Known {
-    /// Whether the reader has been told that an embed saves nothing.
+    /// Whether they have closed the notice that an embed saves nothing.
     is_unsaved: bool,
     /// The newest branch that they know of.
     fork: Option<BranchId>,

@@ -19,7 +19,7 @@ pub struct PanelProps {
     pub is_hidden: bool,
 }
 
-/// The same with the driver, for functions that draw, since they cannot use hooks.
+/// A panel's properties and its driver. Functions that draw get this, because they cannot use hooks.
 #[derive(Clone)]
 pub struct PanelContext {
     pub view: Rc<View>,
