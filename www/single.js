@@ -41,7 +41,8 @@
     const page = new DOMParser().parseFromString(files[path], "text/html");
     const onSite = (element, attribute) => new URL(element.getAttribute(attribute), `file:///${path}`);
     const fileOf = (element, attribute) => files[onSite(element, attribute).pathname.slice(1)];
-    const textContent = fileOf(page.querySelector("link[rel=stylesheet]"), "href");
+    const style = fileOf(page.querySelector("link[rel=stylesheet]"), "href");
+    const textContent = style.replace("../figtree.woff2", `data:font/woff2;base64,${files["figtree.woff2"]}`);
     for (const outside of page.querySelectorAll("link, script, noscript, .needs-site")) outside.remove();
     for (const image of page.images) image.src = `data:image/png;base64,${fileOf(image, "src")}`;
     for (const link of page.querySelectorAll('a[href]:not([href^="#"], [href^="http"])')) {

@@ -78,10 +78,8 @@ fn line(session: &PageSession, flight: Flight) -> String {
         traffic.sprites(motions, &Look::of(session, &layout), &layout).remove(0)
     });
     let [wide, narrow] = sprites.each_ref().map(|sprite| {
-        let (FlightPath { start, control, end }, [left, right]) =
-            (sprite.path, sprite.path.barbs());
-        let points = [start, control, end, left, right]
-            .map(|it| format!("[{},{}]", tenths(it.x), tenths(it.y)));
+        let FlightPath { start, control, end } = sprite.path;
+        let points = [start, control, end].map(|it| format!("[{},{}]", tenths(it.x), tenths(it.y)));
         format!("[{},{}]", sprite.stretch().map(hundredths).join(","), points.join(","))
     });
     sprites[0].rect.centre = Point::new(0.0, 0.0);
@@ -90,8 +88,9 @@ fn line(session: &PageSession, flight: Flight) -> String {
         .expect("it is in focus")
         .write(&mut label, &|name| format!("var(--{name})"));
     let label = label.replace('\n', "").replace('"', "'").replace('<', "\\u003c");
+    let [colour, ..] = sprites[0].ink.variables();
     let (sent, arrives) = (flight.sent_at.0, flight.arrives_at.0);
     format!(
-        r#"{{"sent":{sent},"arrives":{arrives},"wide":{wide},"narrow":{narrow},"label":"{label}"}}"#
+        r#"{{"sent":{sent},"arrives":{arrives},"wide":{wide},"narrow":{narrow},"colour":"{colour}","label":"{label}"}}"#
     )
 }

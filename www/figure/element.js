@@ -1,7 +1,7 @@
 // `<ring-figure>`: the ring or one view in another page. docs/embed.md describes it. The build joins this file and its
 // imports into the classic script ring-figure.js.
 
-import { onThemeChange, shareKeys, themeAround } from "./host.js";
+import { backgroundAround, onThemeChange, shareKeys, themeAround } from "./host.js";
 import { FOLDER, fetchText, loadEngine } from "./loader.js";
 
 /** The attributes that the engine reads. */
@@ -82,7 +82,12 @@ class RingFigure extends HTMLElement {
     const query = await this.#query();
     if (signal.aborted) return;
     if (!engine) return this.#showFrame(`${query}&${new URLSearchParams({ lang })}`, signal);
-    const adopt = () => (this.#root.adoptedStyleSheets = [this.#size, engine.sheets[this.#theme]]);
+    const adopt = () => {
+      this.#root.adoptedStyleSheets = [this.#size, engine.sheets[this.#theme]];
+      const background = backgroundAround(this, this.#theme);
+      box.classList.toggle("is-on-page", background !== undefined);
+      box.style.setProperty("--around", background ?? "");
+    };
     adopt();
     const figure = await engine.mount(box, query);
     if (signal.aborted) return figure.remove();

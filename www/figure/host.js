@@ -1,21 +1,51 @@
-// A figure's relations with the page around it: its theme and its keys.
+// A figure's relations with the page around it: its theme, its background and its keys.
 
 /** @type {CanvasRenderingContext2D | null | undefined} */
 let pixel;
+
+/**
+ * Returns the red, green, blue and opacity of a colour in any notation, each from 0 to 255.
+ * @param {string} colour
+ */
+function channelsOf(colour) {
+  pixel ??= document.createElement("canvas").getContext("2d", { willReadFrequently: true });
+  if (!pixel) return [0, 0, 0, 0];
+  pixel.globalCompositeOperation = "copy";
+  pixel.fillStyle = colour;
+  pixel.fillRect(0, 0, 1, 1);
+  return [...pixel.getImageData(0, 0, 1, 1).data];
+}
+
+/** @param {string} colour */
+function isLight(colour) {
+  const [red, green, blue] = channelsOf(colour);
+  return 0.3 * red + 0.6 * green + 0.1 * blue > 140;
+}
 
 /**
  * Returns "dark" where the page has light text, however it has chosen that.
  * @param {Element} element
  */
 export function themeAround(element) {
-  // A canvas converts each notation of colours.
-  pixel ??= document.createElement("canvas").getContext("2d", { willReadFrequently: true });
-  if (!pixel) return "light";
-  pixel.globalCompositeOperation = "copy";
-  pixel.fillStyle = getComputedStyle(element).color;
-  pixel.fillRect(0, 0, 1, 1);
-  const [red, green, blue] = pixel.getImageData(0, 0, 1, 1).data;
-  return 0.3 * red + 0.6 * green + 0.1 * blue > 140 ? "dark" : "light";
+  return isLight(getComputedStyle(element).color) ? "dark" : "light";
+}
+
+/**
+ * Returns the colour behind an element, if the text of a theme can be read on it.
+ * @param {Element} element
+ * @param {string} theme
+ */
+export function backgroundAround(element, theme) {
+  // The browser's own background has the theme of the page's text.
+  let colour = themeAround(document.documentElement) === "dark" ? "#121212" : "#fff";
+  for (let outer = /** @type {Element | null} */ (element); outer; outer = outer.parentElement) {
+    const { backgroundColor } = getComputedStyle(outer);
+    if (channelsOf(backgroundColor)[3] === 255) {
+      colour = backgroundColor;
+      break;
+    }
+  }
+  return isLight(colour) === (theme === "light") ? colour : undefined;
 }
 
 /**

@@ -46,10 +46,23 @@ async function fetchEngine(language) {
     fetchMainFile(imported, FOLDER),
     fetchText(new URL("./embedded.css", FOLDER)),
     language === "de" ? fetchText(new URL("text/de.txt", FOLDER)) : "",
+    addTypeface(),
   ]);
   await bindings.default({ module_or_path: wasm });
   if (catalogue) bindings.translateFigures(language, catalogue);
   return { mount: bindings.mountFigure, css };
+}
+
+/** A shadow root cannot declare a typeface, so the page gets it. Without it, figures have Arial. */
+async function addTypeface() {
+  const family = "Ringscope Figtree";
+  if ([...document.fonts].some((face) => face.family.includes(family))) return;
+  try {
+    const file = await (await fetch(new URL("./figtree.woff2", FOLDER))).arrayBuffer();
+    document.fonts.add(await new FontFace(family, file, { weight: "400 800" }).load());
+  } catch {
+    // The file is missing, or the page does not allow it.
+  }
 }
 
 /** @param {URL} url */

@@ -102,12 +102,18 @@
     else parent.insertAdjacentHTML("beforeend", html);
   }
 
-  // Returns a message's arrow, and its label at the current time: see tests/native/opening.rs.
-  function messageSvg({ sent, arrives, label, [layout]: [first, last, start, control, end, left, right] }) {
+  // Returns a message's way, its trail and its label at the current time: see tests/native/opening.rs.
+  function messageSvg({ sent, arrives, colour, label, [layout]: [first, last, start, control, end] }) {
     const share = (us - sent) / (arrives - sent);
     const t = first + (last - first) * (motion.matches ? (Math.min(Math.floor(share * 3), 2) + 0.5) / 3 : share);
-    const at = [0, 1].map((axis) => (1 - t) ** 2 * start[axis] + 2 * t * (1 - t) * control[axis] + t ** 2 * end[axis]);
-    return `<path d="M${start}Q${control} ${end}M${left}L${end}L${right}" fill="none" stroke="var(--edge)" stroke-width="1.2"/>
-      <g transform="translate(${at})">${label}</g>`;
+    const toward = (from, to) => from.map((value, axis) => value + (to[axis] - value) * t);
+    const bend = toward(start, control);
+    const at = toward(bend, toward(control, end));
+    // As `Sprite::trail` in crates/page/src/ring/sprites.rs.
+    const [x, y] = [at[0] - bend[0], at[1] - bend[1]];
+    const beside = (point, far) => [point[0] + (y * far) / Math.hypot(x, y), point[1] - (x * far) / Math.hypot(x, y)];
+    const trail = `M${start}Q${beside(bend, 0.8)} ${beside(at, 2.5)}L${beside(at, -2.5)}Q${beside(bend, -0.8)} ${start}`;
+    return `<path d="M${start}Q${control} ${end}" fill="none" stroke="var(--edge)" stroke-width="1.3" stroke-dasharray=".5 4" stroke-linecap="round"/>
+      <path d="${trail}" fill="var(--${colour})" fill-opacity=".55"/><g transform="translate(${at})">${label}</g>`;
   }
 })();

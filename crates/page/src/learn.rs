@@ -17,6 +17,5 @@ pub const GRADE: Tab = Tab::new("grade", later!("Grade submissions"), &[Panel::L
 pub const PLACE: Place = Place {
     id: "learn",
     label: later!("Learn"),
-    icon: "M2.5 7L10 3.5 17.5 7 10 10.5zM5.5 8.8V13c2 2 7 2 9 0V8.8",
     tabs: &[LESSONS, CHALLENGES, HOMEWORK, ASSIGN, GRADE, COURSE, BUILD, PRACTICE],
 };

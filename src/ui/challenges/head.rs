@@ -11,15 +11,16 @@ use crate::ui::host::controls;
 use crate::ui::widgets::frame::{Back, Header};
 use crate::ui::widgets::stars::stars;
 use crate::ui::widgets::{Handover, popovers};
-use ringscope_page::learn::{CHALLENGES, GRADE};
+use ringscope_page::learn::GRADE;
 use ringscope_page::session::Action;
 use ringscope_page::text;
 
 pub fn of_map(state: &ChallengeState) -> Html {
     let won: usize = state.listed.iter().map(|it| state.record(it.name()).count()).sum();
     let tools = html! { <span id="all-stars">{ text!("{won} of {all} stars", won, all = 3 * state.listed.len()) }</span> };
-    Header { id: "challenge-title", title: CHALLENGES.label().into(), tools, ..Header::default() }
-        .draw()
+    // The name of the door's way, because "Play" alone is translated for playback.
+    let title = text!("Play: break it, fix it").split(':').next().unwrap_or_default().to_owned();
+    Header { id: "challenge-title", title, tools, ..Header::default() }.draw()
 }
 
 pub fn of_challenge(open: &Open, is_in_course: bool, driver: &Handle) -> Html {

@@ -24,6 +24,8 @@ pub fn challenge(open: &Open, state: &ChallengeState, panel: &PanelContext) -> H
             if open.is_in_playground {
                 { switch(open, "link", driver) }
                 <h3 id="challenge-title" tabindex="-1">{ open.texts.title.clone() }</h3>
+            } else if let Some(goal) = state.goal_of(open).filter(|_| !is_done) {
+                <h3 id="challenge-goal">{ goal.to_owned() }</h3>
             } else {
                 <h3 class="aloud">{ open.texts.title.clone() }</h3>
             }

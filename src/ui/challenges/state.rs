@@ -185,6 +185,12 @@ impl ChallengeState {
         Record::of(|star| stars.get(star) == Some(&true))
     }
 
+    /// The goal of a challenge that comes with the page, in one sentence.
+    pub fn goal_of(&self, open: &Open) -> Option<&str> {
+        let Origin::Own(name) = &open.origin else { return None };
+        self.listed.iter().find(|it| it.name() == name).map(|it| &*it.about)
+    }
+
     /// Returns the stars that an opened challenge has won before.
     fn record_of(&self, id: Option<&TaskId>) -> Record {
         self.record(id.map_or("", TaskId::name))

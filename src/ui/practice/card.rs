@@ -190,9 +190,13 @@ fn picture(posed: &Rc<dyn Posed>, make: &Callback<Move>) -> Html {
         // The rows of the answer do the same for the keyboard.
         let control = |(at, Hotspot { area, target }): (usize, Hotspot)| {
             let is_current = posed.attempt().is_about(&target);
+            let field = posed
+                .attempt()
+                .typed_in_picture(&target)
+                .map(|part| parts::field_in_box(posed.attempt(), part, &make));
             let class = classes!("exercise-target", is_current.then_some("is-current"));
             let onclick = make.reform(move |_| Move::Click(target.clone()));
-            (at.to_string(), area, html! { <i {class} {onclick}></i> })
+            (at.to_string(), area, html! { <><i {class} {onclick}></i>{ field }</> })
         };
         Drawn { picture, controls: hotspots.into_iter().enumerate().map(control).collect() }
     });

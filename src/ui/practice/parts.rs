@@ -78,6 +78,36 @@ fn control(attempt: &Attempt, at: usize, make: &Callback<Move>) -> Html {
     }
 }
 
+/// A second field for a part, in its box of the picture. The keyboard has the part's row.
+pub fn field_in_box(attempt: &Attempt, at: usize, make: &Callback<Move>) -> Html {
+    let oninput = make.reform(move |event| Move::Type(at, typed_value(&event)));
+    let onfocus = make.reform(move |_| Move::Click(Target::Part(at)));
+    html! {
+        <input class="exercise-field" tabindex="-1" placeholder="?" dir="ltr" autocomplete="off" autocapitalize="off" spellcheck="false"
+            aria-label={text!("{name}, in the picture", name = attempt.exercise.parts[at].name())}
+            value={attempt.replies[at].typed().to_owned()} {oninput} {onfocus} onkeydown={to_next_box} />
+    }
+}
+
+/// Enter leads to the field of the next box, and from the last one to the rest of the answer.
+fn to_next_box(event: KeyboardEvent) {
+    if !is_enter(&event) {
+        return;
+    }
+    event.prevent_default();
+    let field = event.target_unchecked_into::<Element>();
+    let next_box =
+        || field.parent_element()?.next_element_sibling()?.query_selector("input").ok()?;
+    let rest = || {
+        field
+            .closest("form")
+            .ok()??
+            .query_selector(".exercise-options button, [type=submit]")
+            .ok()?
+    };
+    platform::focus_on(next_box().or_else(rest));
+}
+
 /// Enter leads to the next empty field. Only in the last one does it hand the answer in.
 fn to_next_field(event: KeyboardEvent) {
     let field = event.target_unchecked_into::<Element>();

@@ -35,9 +35,8 @@ pub fn MessageLegend(props: &LegendProps) -> Html {
         <div class="legend">
             { section(text!("Ring"), html! {
                 <p>
-                    { text!("Each arc is a token range, and each dot an item, in the colour of replica 1. A \
-                       hollow dot is deleted or expired. A tick is a token. A dotted line joins the number \
-                       of a replica to its node.") }
+                    { text!("Each arc is a token range in the colour of its node, and ends at a token. It is grey \
+                       while its node is down. Each dot is an item; a hollow one is deleted or expired.") }
                     { " " }{ placement }
                     if props.is_elastic {
                         { " " }{ text!("The strip outside the band has the colour of the new replica, and fills as items arrive.") }
@@ -47,8 +46,8 @@ pub fn MessageLegend(props: &LegendProps) -> Html {
             { section(text!("Versions"), keys(legend::cards())) }
             { section(text!("Messages"), html! {
                 <>
-                    <p>{ text!("A response is hollow. A message shows its value if it has one. Those of \
-                        other requests are only a small shape.") }</p>
+                    <p>{ text!("A message shows its value if it has one, and leaves a trail. Those of \
+                        other requests are only a small shape, which is hollow for a response.") }</p>
                     { keys(legend::messages(props.is_elastic)) }
                 </>
             }) }

@@ -4,18 +4,20 @@
 use std::f64::consts::TAU;
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use crate::base::{MessageId, NodeId, tenths};
+use crate::base::{MessageId, tenths};
 use crate::ui::platform;
 use ringscope_page::drawing::geometry::{CENTRE, FlightPath, Point};
-use ringscope_page::drawing::palette::{self, COLOURS};
-use ringscope_page::drawing::picture::{FONT, Ink};
+use ringscope_page::drawing::picture::Ink;
+use ringscope_page::drawing::strokes::Dash;
 use ringscope_page::ring::flow::Dot;
 use ringscope_page::ring::layout::Layout;
 use ringscope_page::ring::shapes::Shape;
-use ringscope_page::ring::sprites::{ICON, Look, PILL, Sprite, Traffic};
+use ringscope_page::ring::sprites::{
+    CROSS, LABEL_FONT, Look, PILL, Sprite, TRAIL_OPACITY, Traffic,
+};
 use ringscope_page::session::motion::Motion;
 
 /// Above this number of messages, those outside the focus are specks. Their tails would hide the
@@ -23,9 +25,9 @@ use ringscope_page::session::motion::Motion;
 const SWARM: usize = 600;
 /// Largest distance between a click and the centre of a message without a label.
 const REACH: f64 = 13.0;
-/// The radius of a dot of traffic.
-const DOT: f64 = 2.5;
-/// The colours of messages, after those of the nodes.
+/// Half the length of a dot of traffic.
+const DOT: f64 = 2.8;
+/// The colours of messages.
 const INKS: [Ink; 6] = [Ink::Strong, Ink::Plain, Ink::Good, Ink::Warn, Ink::Bad, Ink::Accent];
 
 /// Paints messages on the canvas of a [`super::RingPicture`].
@@ -34,8 +36,9 @@ pub struct MessagePainter {
     context: CanvasRenderingContext2d,
     /// The width and the height of the canvas, in its own pixels.
     size: [f64; 2],
-    colours: Vec<String>,
+    colours: [String; INKS.len()],
     surface: String,
+    on_fill: String,
     edge: String,
     /// Without one, the nodes stand evenly around a ring that fills the canvas.
     pub(super) layout: Option<Rc<Layout>>,
@@ -50,7 +53,7 @@ impl MessagePainter {
     /// Returns none if the browser has no 2D canvas.
     pub fn new(canvas: HtmlCanvasElement) -> Option<Self> {
         let context = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-        let (size, colours, surface, edge, layout, traffic, sprites) = Default::default();
+        let (size, colours, surface, on_fill, edge, layout, traffic, sprites) = Default::default();
         let (dots, is_blank) = (Vec::new(), true);
         let mut painter = Self {
             canvas,
@@ -58,6 +61,7 @@ impl MessagePainter {
             size,
             colours,
             surface,
+            on_fill,
             edge,
             layout,
             traffic,
@@ -79,7 +83,7 @@ impl MessagePainter {
         canvas.set_width(self.size[0] as u32);
         canvas.set_height(self.size[1] as u32);
         // Not in each frame: setting the font makes the browser compute the page's styles.
-        self.context.set_font(&format!("600 {}px {}", tenths(FONT), self.variable("font")));
+        self.context.set_font(&format!("700 {}px {}", tenths(LABEL_FONT), self.variable("font")));
         self.context.set_text_align("center");
         self.context.set_line_cap("round");
         self.context.set_line_join("round");
@@ -87,9 +91,9 @@ impl MessagePainter {
 
     /// Reads the colours from the style sheet, and the setting for reduced motion.
     pub fn set_theme(&mut self) {
-        let inks = (0..COLOURS as u16).map(|node| Ink::Node(NodeId(node))).chain(INKS);
-        self.colours = inks.map(|ink| self.variable(&ink.variables()[0])).collect();
-        [self.surface, self.edge] = ["surface", "edge"].map(|name| self.variable(name));
+        self.colours = INKS.map(|ink| self.variable(&ink.variables()[0]));
+        [self.surface, self.on_fill, self.edge] =
+            ["surface", "on-fill", "edge"].map(|name| self.variable(name));
         self.traffic.has_stations = platform::wants_less_motion();
     }
 
@@ -153,33 +157,47 @@ impl MessagePainter {
         sprites.get(next).map(|sprite| sprite.message)
     }
 
-    /// First attempts are discs and retries are rings, like their blocks in a queue.
+    /// First attempts are dashes, and retries are hollow, like their blocks in a queue.
     fn paint_dots(&self) {
-        for (is_retry, ink) in [(false, Ink::Accent), (true, Ink::Warn)] {
-            self.context.begin_path();
-            for Dot { at, .. } in self.dots.iter().filter(|it| it.is_retry == is_retry) {
-                self.context.move_to(at.x + DOT, at.y);
-                // Only a negative radius is an error.
-                let _ = self.context.arc(at.x, at.y, DOT, 0.0, TAU);
-            }
-            let colour = &self.colours[index_of(ink)];
-            self.context.set_fill_style_str(if is_retry { &self.surface } else { colour });
-            self.context.fill();
-            self.stroke(colour, if is_retry { 1.5 } else { 0.5 });
+        let colour = &self.colours[index_of(Ink::Strong)];
+        self.context.set_global_alpha(0.8);
+        self.context.begin_path();
+        for it in self.dots.iter().filter(|it| !it.is_retry) {
+            self.line(it.at.plus(it.along, -DOT), it.at.plus(it.along, DOT));
         }
+        self.stroke(colour, DOT);
+        self.context.begin_path();
+        for it in self.dots.iter().filter(|it| it.is_retry) {
+            trace(&self.context, Shape::Circle, it.at, DOT);
+        }
+        self.context.set_fill_style_str(&self.surface);
+        self.context.fill();
+        self.stroke(colour, 1.2);
+        self.context.set_global_alpha(1.0);
     }
 
-    /// As [`draw::way`]. The selected message gets a frame.
+    /// As in `ring::draw::messages`. The selected message gets a frame.
     fn paint_ways(&self) {
-        self.context.begin_path();
-        for it in self.sprites.iter().filter(|it| it.is_strong || it.label.is_some()) {
-            let FlightPath { start, control, end } = it.path;
-            self.context.move_to(start.x, start.y);
-            self.context.quadratic_curve_to(control.x, control.y, end.x, end.y);
-            it.path.barbs().into_iter().for_each(|barb| self.line(barb, end));
+        let (context, followed) = (&self.context, self.sprites.iter().filter(|it| it.has_trail()));
+        context.begin_path();
+        for it in followed.clone() {
+            self.curve(it.path);
             self.line(it.path.at(it.share), it.rect.centre);
         }
-        self.stroke(&self.edge, 1.2);
+        self.set_dash(Dash::Dotted);
+        self.stroke(&self.edge, 1.3);
+        self.set_dash(Dash::Solid);
+        context.set_global_alpha(TRAIL_OPACITY);
+        for it in followed {
+            let [left, FlightPath { start, control, end }] = it.trail();
+            context.begin_path();
+            self.curve(left);
+            context.line_to(end.x, end.y);
+            context.quadratic_curve_to(control.x, control.y, start.x, start.y);
+            context.set_fill_style_str(&self.colours[index_of(it.ink)]);
+            context.fill();
+        }
+        context.set_global_alpha(1.0);
         if let Some(selected) = self.sprites.iter().find(|it| it.is_selected) {
             self.trace_label(selected);
             self.stroke(&self.colours[index_of(Ink::Accent)], PILL + 10.0);
@@ -187,22 +205,25 @@ impl MessagePainter {
         }
     }
 
-    /// As [`draw::label`].
+    /// As `ring::draw::label`.
     fn paint_label(&self, sprite: &Sprite) {
         let Some(label) = &sprite.label else { return };
-        let ([icon, text], colour) = (sprite.label_points(), &self.colours[index_of(sprite.ink)]);
+        let (text, colour) = (sprite.text_centre(), &self.colours[index_of(sprite.ink)]);
+        let [back, front] = if sprite.cross().is_some() {
+            [&self.surface, colour]
+        } else {
+            [colour, &self.on_fill]
+        };
         self.trace_label(sprite);
-        self.stroke(colour, PILL + 1.3);
-        if sprite.is_hollow() {
-            self.stroke(&self.surface, PILL - 1.3);
+        self.stroke(back, PILL);
+        if let Some(at) = sprite.cross() {
+            self.context.begin_path();
+            trace(&self.context, sprite.shape, at, CROSS);
+            self.stroke(front, 3.0);
         }
-        let front = if sprite.is_hollow() { colour } else { &self.surface };
-        self.context.begin_path();
-        trace(&self.context, sprite.shape, icon, ICON);
-        self.stroke(front, 1.3);
         self.context.set_fill_style_str(front);
         // The call cannot fail for finite numbers.
-        let _ = self.context.fill_text(label, text.x, text.y + 0.35 * FONT);
+        let _ = self.context.fill_text(label, text.x, text.y + 0.35 * LABEL_FONT);
     }
 
     /// Begins a line whose round ends make the outline of a label.
@@ -245,6 +266,17 @@ impl MessagePainter {
         self.context.line_to(to.x, to.y);
     }
 
+    fn curve(&self, FlightPath { start, control, end }: FlightPath) {
+        self.context.move_to(start.x, start.y);
+        self.context.quadratic_curve_to(control.x, control.y, end.x, end.y);
+    }
+
+    fn set_dash(&self, dash: Dash) {
+        let lengths = js_sys::Array::from_iter(dash.lengths().iter().copied().map(JsValue::from));
+        // The call cannot fail for a list of numbers.
+        let _ = self.context.set_line_dash(&lengths);
+    }
+
     fn stroke(&self, colour: &str, width: f64) {
         self.context.set_stroke_style_str(colour);
         self.context.set_line_width(width);
@@ -254,10 +286,7 @@ impl MessagePainter {
 
 /// The place of a colour among those of the painter.
 fn index_of(ink: Ink) -> usize {
-    match ink {
-        Ink::Node(node) => palette::colour(node),
-        _ => COLOURS + INKS.iter().position(|it| *it == ink).unwrap_or(0),
-    }
+    INKS.iter().position(|it| *it == ink).unwrap_or(0)
 }
 
 /// Adds the shape's outline to the current path.

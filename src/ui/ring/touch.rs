@@ -109,7 +109,7 @@ impl Toucher {
     pub fn node_of_arc(&self, event: &MouseEvent) -> Option<NodeId> {
         let point = || RingCanvas::of(&self.driver).point_under(event);
         let is_free = self.token_control().is_none() && !is_on_message(event, &self.driver);
-        (is_on(event, ".band") && is_free)
+        (is_on(event, ".band-reach") && is_free)
             .then(|| Touch::node_of_arc(point(), self.scene.lists.ring()))
     }
 

@@ -1,4 +1,4 @@
-//! The door, which is the first screen: a figure with three actions, and five ways on.
+//! The door, which is the first screen: a figure with three actions, and three ways on.
 //!
 //! The current entry of the browser's history says whether the door is shown, so its ways are plain links,
 //! and Back returns to it. `www/entrance/visit.js` marks the entry of a first visit.
@@ -18,7 +18,7 @@ use crate::ui::figure::ring::{Ring, use_own_driver};
 use crate::ui::files::files_of;
 use crate::ui::{platform, saving};
 use gloo::events::EventListener;
-use ringscope_page::address::{EXPLORE, names_cluster, without_activity};
+use ringscope_page::address::{Activity, EXPLORE, names_cluster, without_activity};
 use ringscope_page::session::opening;
 use ringscope_page::shell::door::{Door, Step};
 use ringscope_page::text;
@@ -76,16 +76,30 @@ fn take(driver: &Handle, step: Step) {
 
 /// Loads the page again if its playground has opened with another cluster than that of Explore, and
 /// neither the reader nor the address has a part in that one.
-fn explore(playground: &Handle, event: MouseEvent) {
-    let is_in_place = !(event.ctrl_key() || event.meta_key() || event.shift_key());
+fn explore(playground: &Handle, event: &MouseEvent) {
     let stays = playground.ask(opening::has_flights)
         || saving::has_work(playground)
         || platform::feed().is_some()
         || names_cluster(&platform::query(), "");
-    if is_in_place && !stays && platform::closest(&event, "#door-explore").is_some() {
+    if is_in_place(event) && !stays && platform::closest(event, "#door-explore").is_some() {
         event.prevent_default();
         platform::load(&platform::query(), EXPLORE);
     }
+}
+
+/// Keeps the rest of the address, such as the language, which the link itself would drop.
+fn open_lesson(event: &MouseEvent) {
+    let query = platform::closest(event, "a").and_then(|it| it.get_attribute("href"));
+    let lesson = query.and_then(|it| Activity::Lesson.named_in(&it));
+    if let Some(lesson) = lesson.filter(|_| is_in_place(event)) {
+        event.prevent_default();
+        platform::load(&Activity::Lesson.query(&platform::query(), Some(&lesson)), "");
+    }
+}
+
+/// Whether a click on a link opens it in this tab.
+fn is_in_place(event: &MouseEvent) -> bool {
+    !(event.ctrl_key() || event.meta_key() || event.shift_key())
 }
 
 /// The door has a cluster of its own.
@@ -96,7 +110,10 @@ pub fn DoorScreen() -> Html {
         platform::opening_at().into_iter().for_each(|us| session.begin_at(us));
         Handle::new(session)
     });
-    let on_way = use_driver().on(explore);
+    let on_way = use_driver().on(|playground, event| {
+        open_lesson(&event);
+        explore(playground, &event);
+    });
     html! { <DriverProvider driver={(*driver).clone()}><Contents {on_way} /></DriverProvider> }
 }
 
@@ -127,13 +144,6 @@ fn Contents(on_way: &Callback<MouseEvent>) -> Html {
                 onclick={driver.on_click(move |driver| press(driver, at))}>{ door.steps(&view.scene)[at].label() }</button>
         }
     };
-    let ways = [
-        ["door-read", platform::essay(), text!("Read: How it works")],
-        ["door-play", "#panel=challenges", text!("Play: Break and fix it")],
-        ["door-learn", "#panel=course", text!("Learn: Course and practice")],
-        ["door-build", "#panel=build", text!("Build: Your own node")],
-        ["door-explore", EXPLORE, text!("Explore: The whole simulator")],
-    ];
     html! {
         <>
             <header class="head">
@@ -152,26 +162,58 @@ fn Contents(on_way: &Callback<MouseEvent>) -> Html {
                     <p id="door-caption" role="status">{ door.caption(&view.scene) }</p>
                     <div class="steps">{ for (0..3).map(button) }</div>
                 </div>
-                <nav onclick={on_way}>{ for ways.into_iter().zip(ICONS).map(way) }</nav>
+                <nav onclick={on_way}>{ for ways().map(way) }</nav>
             </main>
             <div class="notices"><NewVersion /></div>
         </>
     }
 }
 
-/// A book, a star, a cap, angle brackets and a compass.
-const ICONS: [&str; 5] = [
-    "M10 6Q7 3.5 3 4.5v10q4-1 7 1.5q3-2.5 7-1.5v-10Q13 3.5 10 6v10",
-    "M10 2.5l2.2 4.8 5.3.6-4 3.6 1.1 5.2L10 14l-4.6 2.7 1.1-5.2-4-3.6 5.3-.6z",
-    ringscope_page::learn::PLACE.icon,
-    "M6.5 6l-4 4 4 4M13.5 6l4 4-4 4M11.5 4l-3 12",
-    "M2 10a8 8 0 1 0 16 0a8 8 0 1 0-16 0M13 7l-1.5 4.5L7 13l1.5-4.5z",
-];
+struct Link {
+    id: &'static str,
+    href: &'static str,
+    words: &'static str,
+}
 
-fn way(([id, href, words], d): ([&'static str; 3], &'static str)) -> Html {
+/// A way on, and the links that lead directly to some of its parts.
+struct Way {
+    main: Link,
+    parts: Vec<Link>,
+}
+
+fn ways() -> [Way; 3] {
+    let link = |id, href, words| Link { id, href, words };
+    [
+        Way {
+            main: link("door-learn", "#panel=course", text!("Learn: a course, step by step")),
+            parts: vec![
+                link("door-read", platform::essay(), text!("Essay")),
+                link("door-practice", "#panel=practice", text!("Practice")),
+            ],
+        },
+        Way {
+            main: link("door-play", "#panel=challenges", text!("Play: break it, fix it")),
+            parts: vec![link("door-build", "#panel=build", text!("Build a node"))],
+        },
+        Way {
+            main: link("door-explore", EXPLORE, text!("Explore: your own cluster")),
+            parts: vec![
+                link("door-clocks", "?lesson=10-clock-skew", text!("Wrong clocks")),
+                link("door-hot-keys", "?lesson=13-hot-keys", text!("Hot keys")),
+                link("door-retries", "?lesson=retry-storm", text!("Retry storms")),
+            ],
+        },
+    ]
+}
+
+fn way(Way { main: Link { id, href, words }, parts }: Way) -> Html {
     // One text, because "Play" alone is translated for playback.
     let (name, about) = words.split_once(':').unwrap_or((words, ""));
+    let part = |Link { id, href, words }| html! { <a {id} {href}>{ words }</a> };
     html! {
-        <a {id} {href}><svg viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg><b>{ name }</b>{ about }</a>
+        <div>
+            <a {id} {href} class="way"><b>{ name }</b>{ about }</a>
+            <p>{ for parts.into_iter().map(part) }</p>
+        </div>
     }
 }

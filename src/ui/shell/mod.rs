@@ -15,6 +15,7 @@ mod places;
 mod playback;
 mod screen;
 mod start;
+mod ticks;
 mod time_display;
 mod view_card;
 mod width;

@@ -59,7 +59,6 @@ fn places(page: &Page, open: Tab) -> Html {
             <button type="button" key={place.id} id={format!("place-{}", place.id)} role="tab"
                 tabindex={if is_open { "0" } else { "-1" }} aria-selected={is_open.to_string()}
                 onclick={move |_| layout.open_place(place)}>
-                <svg viewBox="0 0 20 20" aria-hidden="true"><path d={place.icon} /></svg>
                 { place.label() }
             </button>
         }

@@ -1,21 +1,22 @@
 //! The playback row: step, play, the history slider, time, speed, and skipping ahead. A lesson has a strip
 //! with less.
 
-use super::time_display::{BAR_STEPS, TimeDisplay};
+use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::app::Page;
 use super::header::page_menu;
-use crate::base::{Duration, VirtualTime, hundredths};
+use super::ticks::Ticks;
+use super::time_display::{BAR_STEPS, TimeDisplay};
+use crate::base::{Duration, VirtualTime};
 use crate::scenario::Line;
-use crate::travel::MarkKind;
 use crate::ui::driver::{Handle, Service};
 use crate::ui::ring::status::status;
 use crate::ui::widgets::fields::{chosen_value, options};
 use crate::ui::widgets::{PAUSE, PLAY, Slot, popovers};
-use ringscope_page::history::bar::{Tick, TickKind, share_of};
+use ringscope_page::history::bar::share_of;
 use ringscope_page::session::pace::Speed;
 use ringscope_page::session::{Action, PageSession, lines};
 use ringscope_page::shell::view::View;
@@ -102,25 +103,9 @@ fn slider(view: &View, driver: &Handle, from: f64, is_enabled: bool) -> Html {
         let input = event.target_unchecked_into::<HtmlInputElement>();
         display.scrub(input.value_as_number() / BAR_STEPS);
     };
-    let tick = |tick: &Tick| {
-        let class = classes!(
-            "tick",
-            match tick.kind {
-                TickKind::Line => "is-line",
-                TickKind::Mark(MarkKind::Named) => "is-named",
-                TickKind::Mark(MarkKind::Failure) => "is-failure",
-                TickKind::Mark(_) => "is-finding",
-            },
-            (!tick.is_past).then_some("is-ahead"),
-        );
-        let style = format!("left:{}%", hundredths(tick.share * 100.0));
-        html! { <i {class} {style} /> }
-    };
     html! {
         <div class="slider">
-            if view.scene.guide.is_none() {
-                <div class="ticks" aria-hidden="true">{ for view.history_bar.ticks.iter().map(tick) }</div>
-            }
+            if view.scene.guide.is_none() { <Ticks bar={Rc::clone(&view.history_bar)} /> }
             <input id="scrubber" ref={TimeDisplay::of(driver).slider.clone()} type="range"
                 min={((from * BAR_STEPS).ceil() as u32).to_string()} disabled={!is_enabled}
                 max={(BAR_STEPS as u32).to_string()} step="1" {oninput}

@@ -72,14 +72,12 @@ impl ViewCard {
 
 /// The button that opens and closes the view's card, or else exchanges the ring and the view.
 pub fn button(layout: &Layout) -> Html {
-    const RING: &str = "M3 10a7 7 0 1 0 14 0a7 7 0 1 0 -14 0";
-    const VIEW: &str = "M4 3v14M16 3v14M4 6l12 4l-12 4";
     let (card, has_room, is_shown) =
         (layout.view.clone(), layout.has_room_for_view(), layout.shows_view());
-    let (id, label, icon) = match (is_shown, has_room) {
-        (true, false) => ("show-ring", text!("Ring"), RING),
-        (true, true) => ("hide-timeline", text!("View"), VIEW),
-        (false, _) => ("show-timeline", text!("View"), VIEW),
+    let (id, label) = match (is_shown, has_room) {
+        (true, false) => ("show-ring", text!("Ring")),
+        (true, true) => ("hide-timeline", text!("View")),
+        (false, _) => ("show-timeline", text!("View")),
     };
     let onclick = move |_| {
         if has_room {
@@ -92,7 +90,7 @@ pub fn button(layout: &Layout) -> Html {
     html! {
         <button type="button" {id} class="view-switch" {onclick} aria-pressed={has_room.then(|| is_shown.to_string())}
             title={(!is_shown).then(|| text!("Show the timeline, or another view"))}>
-            <svg viewBox="0 0 20 20" aria-hidden="true"><path d={icon} /></svg>{ label }
+            { label }
         </button>
     }
 }

@@ -5,13 +5,13 @@ use yew_autoprops::autoprops;
 
 use super::drawing::element;
 use super::hooks::use_size;
-use crate::base::tenths;
+use crate::base::{hundredths, tenths};
 use ringscope_page::drawing::picture::{Area, Picture};
 use ringscope_page::drawing::svg;
 
 /// The room in which a picture is drawn at its plain size, and the most that it is enlarged.
-const PLAIN: [f64; 2] = [560.0, 400.0];
-const MOST_ENLARGED: f64 = 1.6;
+const PLAIN: [f64; 2] = [480.0, 340.0];
+const MOST_ENLARGED: f64 = 2.0;
 
 pub struct Drawn {
     pub picture: Picture,
@@ -36,7 +36,7 @@ pub fn Board(draw: &Callback<[f64; 2], Drawn>) -> Html {
         <div class="board">
             <div ref={room} class="board-room"></div>
             if let Some(Drawn { picture, controls }) = drawn {
-                <div class="figure-drawing">
+                <div class="figure-drawing" style={format!("--scale:{}", hundredths(scale))}>
                     <svg width={tenths(size[0])} height={tenths(picture.height * scale)} aria-hidden="true" translate="no"
                         viewBox={format!("0 0 {} {}", tenths(size[0] / scale), tenths(picture.height))}>
                         { element(svg::elements(&picture.shapes)) }

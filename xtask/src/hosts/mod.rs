@@ -23,6 +23,8 @@ pub use single::NAME as SINGLE_FILE;
 
 /// The picture that chats show with a link to the page.
 pub const PREVIEW: &str = "preview.png";
+/// The typeface, beside the page. Style sheets name it so, wherever their sources are.
+pub const TYPEFACE: &str = "figtree.woff2";
 
 /// Adds the service worker and the page in one file to a folder with the built page.
 pub fn finish(project: &Project, folder: &Path) -> Result<()> {

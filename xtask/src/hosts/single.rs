@@ -2,10 +2,10 @@
 //! that may load nothing, and for opening it from a disk. It sends no requests.
 //!
 //! It is made from the built page. Style sheets and scripts become inline. The engine and its parts
-//! are compressed with gzip and encoded in base64. All other files are included as text, and images in
-//! base64. `www/single.js` answers the page's requests for them, and `ringscope play` serves them as the site.
+//! are compressed with gzip and encoded in base64. All other files are included as text, and images and
+//! the typeface in base64. `www/single.js` answers the page's requests for them, and `ringscope play` serves them as the site.
 
-use super::{files_of_page, markup, read, read_text, write};
+use super::{TYPEFACE, files_of_page, markup, read, read_text, write};
 use crate::compress::fast_gzip;
 use anyhow::{Context, Result, ensure};
 use base64::Engine;
@@ -21,7 +21,12 @@ pub fn write_page(www: &Path, folder: &Path) -> Result<()> {
         let get = |name| markup::attribute(tag, name);
         let file = folder.join(get("href").or(get("src")).unwrap_or_default());
         Ok(Some(match (name, get("rel").or(get("type"))) {
-            ("link", Some("stylesheet")) => format!("<style>{}</style>", read_text(&file)?),
+            ("link", Some("stylesheet")) => {
+                let typeface = BASE64_STANDARD.encode(read(&folder.join(TYPEFACE))?);
+                let style = read_text(&file)?
+                    .replace(TYPEFACE, &format!("data:font/woff2;base64,{typeface}"));
+                format!("<style>{style}</style>")
+            }
             ("link", Some("icon")) => {
                 let icon = BASE64_STANDARD.encode(read(&file)?);
                 format!("<link rel=\"icon\" href=\"data:image/svg+xml;base64,{icon}\">")
@@ -61,7 +66,7 @@ fn engine(www: &Path, folder: &Path, around: [&str; 2]) -> Result<String> {
                 None => fast_gzip(bytes)?,
             };
             packed += &element(&attributes, &BASE64_STANDARD.encode(bytes));
-        } else if name.ends_with(".png") {
+        } else if name.ends_with(".png") || name == TYPEFACE {
             texts.insert(name.clone(), BASE64_STANDARD.encode(bytes).into());
         } else if !name.ends_with(".xz") {
             let text = str::from_utf8(bytes).with_context(|| format!("{name} is not text"))?;

@@ -14,20 +14,22 @@
 use super::lesson_starts::lesson_starts;
 use super::translation::read_whole;
 use super::{Build, ENGINE, engine_files};
-use crate::hosts::{PREVIEW, digest, markup, read, read_text, write};
+use crate::hosts::{PREVIEW, TYPEFACE, digest, markup, read, read_text, write};
 use crate::oldest_browsers;
 use crate::project::{Project, copy, empty, output};
-use anyhow::{Context, Result, anyhow, ensure};
+use anyhow::{Context, Error, Result, anyhow, ensure};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Files and folders that the page fetches while it runs, and their places beside the page.
-const COPIED: [(&str, &str); 12] = [
+const COPIED: [(&str, &str); 14] = [
     ("www/data", "data"),
     ("www/worker.js", "worker.js"),
     ("www/icon.svg", "icon.svg"),
+    ("www/font/figtree.woff2", TYPEFACE),
+    ("www/font/OFL.txt", "figtree-licence.txt"),
     ("www/preview.png", PREVIEW),
     ("www/manifest.webmanifest", "manifest.webmanifest"),
     ("www/ring-scope.js", "ring-scope.js"),
@@ -103,11 +105,13 @@ pub fn write_page(
         let file = folder.join(format!("lessons/starts-{language}.txt"));
         write(&file, &lesson_starts(&project.at("lessons"), &paths)?.to_string())?;
     }
-    write(&folder.join("essay/essay.css"), &bundle("www/essay/essay.css")?)?;
+    let in_folder =
+        |source| Ok::<_, Error>(bundle(source)?.replace(TYPEFACE, &format!("../{TYPEFACE}")));
+    write(&folder.join("essay/essay.css"), &in_folder("www/essay/essay.css")?)?;
     write(&folder.join("essay/theme.js"), &classic(&bundle("www/theme.js")?))?;
     write(&folder.join("essay/terms.js"), &classic(&bundle("www/terms/essay.js")?))?;
     empty(&folder.join("manual"))?;
-    write(&folder.join("manual/manual.css"), &bundle("www/manual/manual.css")?)?;
+    write(&folder.join("manual/manual.css"), &in_folder("www/manual/manual.css")?)?;
     // Other pages name this script, so its name has no hash.
     let style = asset(FIGURE_STYLE, &bundle(FIGURE_STYLE)?)?;
     let script =
@@ -246,7 +250,7 @@ impl Engine {
 pub fn bundled(project: &Project, how: Build, source: &str) -> Result<String> {
     let mut esbuild = project.esbuild();
     esbuild.args([source, "--bundle", "--format=esm", "--charset=utf8", "--log-level=warning"]);
-    esbuild.arg("--external:./engine.js");
+    esbuild.args(["--external:./engine.js", "--external:*.woff2"]);
     if how == Build::Release {
         esbuild.arg("--minify");
     }

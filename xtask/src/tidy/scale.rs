@@ -1,4 +1,4 @@
-//! Checks that the style sheets take font sizes and spaces from the scale in `base.css`.
+//! Checks that the style sheets take font sizes and spaces from the scale in `theme.css`.
 
 use crate::hosts::{files, read_text};
 use crate::project::Project;
@@ -9,13 +9,13 @@ const COVERED: std::ops::RangeInclusive<f64> = 1.1..=32.0;
 
 pub fn check(project: &Project) -> Result<Vec<String>> {
     let (folder, mut complaints) = (project.at("www/style"), Vec::new());
-    let base = read_text(&folder.join("base.css"))?;
+    let base = read_text(&folder.join("theme.css"))?;
     for file in files(&folder)? {
         for (number, line) in (1..).zip(read_text(&folder.join(&file))?.lines()) {
             complaints.extend(off_scale(line, &base).map(|size| {
                 let file = file.display();
                 format!(
-                    "www/style/{file}:{number}: replace `{size}` by a step of the scale in base.css"
+                    "www/style/{file}:{number}: replace `{size}` by a step of the scale in theme.css"
                 )
             }));
         }

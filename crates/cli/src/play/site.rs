@@ -35,7 +35,9 @@ impl Site {
 
     fn bytes(&self, name: &str) -> Option<Vec<u8>> {
         match self.files.get(name) {
-            Some(image) if name.ends_with(".png") => BASE64.decode(image).ok(),
+            Some(encoded) if name.ends_with(".png") || name.ends_with(".woff2") => {
+                BASE64.decode(encoded).ok()
+            }
             Some(text) => Some(text.clone().into()),
             // Before version 0.5, the page in one file had no `index.html`.
             None if [INDEX, page::NAME].contains(&name) => Some(self.page.clone().into()),

@@ -8,6 +8,7 @@
 //! Must not depend on: DOM elements, the network.
 
 pub mod diagram;
+mod next;
 pub mod picture;
 mod play;
 mod prompt;
@@ -20,6 +21,7 @@ pub mod trial;
 pub mod turns;
 pub mod words;
 
+pub use next::next_challenge;
 pub use play::{Play, Source};
 pub use solving::Solving;
 

@@ -221,6 +221,13 @@ impl Attempt {
         matches!(target, Target::Part(part) if parts[*part].label == parts[self.part].label)
     }
 
+    /// The part whose reply can be typed into a box of the picture: a clock, until it is marked.
+    pub fn typed_in_picture(&self, target: &Target) -> Option<usize> {
+        let Target::Part(part) = *target else { return None };
+        let is_clock = matches!(self.exercise.parts[part].input, Input::Clock(_));
+        (is_clock && self.step.is_none()).then_some(part)
+    }
+
     pub fn shown_step(&self) -> Option<&Step> {
         self.exercise.solution.get(self.step?)
     }

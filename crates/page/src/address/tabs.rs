@@ -11,8 +11,6 @@ pub struct Place {
     pub id: &'static str,
     /// The name on the page, in English.
     pub label: &'static str,
-    /// The icon, as a path in a square of 20 units.
-    pub icon: &'static str,
     pub tabs: &'static [Tab],
 }
 

@@ -15,12 +15,8 @@ pub const FAULTS: Tab = Tab::new("faults", later!("Faults"), &[Panel::Faults]);
 pub const OWN_RING: Tab = Tab::new("own-ring", later!("Own ring"), &[Panel::Cluster]);
 pub const SETTINGS: Tab = Tab::new("settings", later!("Settings"), &[Panel::Cluster]);
 
-pub const PLACE: Place = Place {
-    id: "cluster",
-    label: later!("Cluster"),
-    icon: "M10 7.5V3M7.8 11.6L4 16M12.2 11.6L16 16M10 7.5a2.6 2.6 0 1 0 0 5.2 2.6 2.6 0 0 0 0-5.2",
-    tabs: &[NODES, FAULTS, SETTINGS, OWN_RING],
-};
+pub const PLACE: Place =
+    Place { id: "cluster", label: later!("Cluster"), tabs: &[NODES, FAULTS, SETTINGS, OWN_RING] };
 
 /// The name of a network preset in capitals, as in `LAN`.
 pub fn network_name(network: NetworkPreset) -> String {

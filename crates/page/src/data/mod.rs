@@ -18,9 +18,5 @@ pub const INDEXES: Tab = Tab::new("indexes", later!("Indexes"), &[Panel::Tables]
 pub const BACKUPS: Tab = Tab::new("backups", later!("Backups"), &[Panel::Tables, Panel::Backups]);
 pub const CODE: Tab = Tab::new("code", later!("Code"), &[Panel::Code]);
 
-pub const PLACE: Place = Place {
-    id: "data",
-    label: later!("Data"),
-    icon: "M3.5 5.2c0-3 13-3 13 0v9.6c0 3-13 3-13 0zM3.5 5.2c0 3 13 3 13 0M3.5 10c0 3 13 3 13 0",
-    tabs: &[ITEM, INDEXES, BACKUPS, CODE],
-};
+pub const PLACE: Place =
+    Place { id: "data", label: later!("Data"), tabs: &[ITEM, INDEXES, BACKUPS, CODE] };

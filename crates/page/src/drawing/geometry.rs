@@ -181,10 +181,9 @@ pub struct FlightPath {
 }
 
 impl FlightPath {
-    /// The ends of the two strokes of an arrowhead.
-    pub fn barbs(&self) -> [Point; 2] {
-        let along = self.direction(1.0);
-        [3.5, -3.5].map(|side| self.end.plus(along, -7.0).plus(Point::new(along.y, -along.x), side))
+    /// The part of the path before a share of it.
+    pub fn until(&self, t: f64) -> Self {
+        Self { start: self.start, control: self.start.toward(self.control, t), end: self.at(t) }
     }
 
     /// The point at a share of the path.

@@ -23,3 +23,4 @@ pub(crate) mod sheet;
 pub mod strokes;
 pub mod svg;
 pub mod tree;
+mod widths;

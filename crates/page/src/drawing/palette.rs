@@ -3,7 +3,7 @@
 
 use ringscope_engine::base::NodeId;
 
-/// Number of node colours. The style sheet defines `--node-0` … and `--ink-0` ….
+/// Number of node colours. The style sheet defines `--node-0` and so on.
 pub const COLOURS: usize = 8;
 /// Number of textures. The first one is plain.
 pub const TEXTURES: usize = 8;
@@ -18,20 +18,18 @@ pub fn texture(node: NodeId) -> usize {
     (node.index() + node.index() / COLOURS) % TEXTURES
 }
 
-/// Returns a style that sets `--node` and `--ink` to the node's colours.
+/// Returns a style that sets `--node` to the node's colour.
 pub fn style(node: NodeId) -> String {
-    let colour = colour(node);
-    format!("--node:var(--node-{colour});--ink:var(--ink-{colour})")
+    format!("--node:var(--node-{})", colour(node))
 }
 
-/// The variables of the light theme that drawings use: `www/style/base.css` and `ring.css`.
-const LIGHT: &str = "surface:#fff surface-2:#f1f2f5 text:#16181d muted:#5b6270 line:#e1e4ea border:#cdd2db \
-    edge:#868d9b accent:#3b4fd8 accent-soft:#eef0fd good:#127a4b good-soft:#e8f5ee warn:#9a5b00 \
-    warn-soft:#fdf3e1 amber:#c47f08 heat:#c2410c bad:#b3261e bad-soft:#fdecea node-0:#2f6fd6 \
-    node-1:#c4502b node-2:#1c8460 node-3:#a5479c node-4:#986a0a node-5:#0e7f96 node-6:#6f56c9 node-7:#b8385e";
+/// The variables of the light theme that drawings use: `www/style/theme.css`.
+const LIGHT: &str = "surface:#fff surface-2:#f1f0ec text:#171c2e muted:#5d6378 line:#e4e2da border:#c6c8d4 \
+    edge:#83889c accent:#2447d6 accent-soft:#edeffb on-fill:#fff good:#0f7a48 good-soft:#dff3e7 warn:#935400 \
+    warn-soft:#fdeecb amber:#bd7a06 bad:#c0261c bad-soft:#fde5e2 node-0:#2869d9 node-1:#8a3ab9 \
+    node-2:#0a7a9b node-3:#c2368a node-4:#28348a node-5:#6c5ed4 node-6:#6b2358 node-7:#527087";
 
-/// Returns the value of a variable for a picture on paper, whatever the page's theme is. The letters on
-/// nodes are white.
+/// Returns the value of a variable for a picture on paper, whatever the page's theme is.
 pub fn on_paper(variable: &str) -> String {
     let mut all = LIGHT.split(' ').filter_map(|it| it.split_once(':'));
     all.find(|it| it.0 == variable).map_or("#fff", |it| it.1).to_owned()
@@ -42,7 +40,7 @@ pub fn in_black(variable: &str) -> String {
     match variable {
         "line" => "#bbb",
         "muted" => "#555",
-        _ if ["surface", "ink-"].iter().any(|it| variable.starts_with(it))
+        _ if ["surface", "on-fill"].iter().any(|it| variable.starts_with(it))
             || variable.ends_with("-soft") =>
         {
             "#fff"
@@ -58,11 +56,7 @@ mod tests {
 
     #[test]
     fn paper_has_the_colours_of_the_light_theme() {
-        let sheets = [
-            include_str!("../../../../www/style/base.css"),
-            include_str!("../../../../www/style/ring.css"),
-        ];
-        let light = sheets.map(|it| it.split("@media").next().unwrap()).concat();
+        let light = include_str!("../../../../www/style/theme.css").split("@media").next().unwrap();
         for (variable, _) in LIGHT.split(' ').map(|it| it.split_once(':').unwrap()) {
             assert!(
                 light.contains(&format!("--{variable}: {};", on_paper(variable))),

@@ -6,21 +6,20 @@ pub use super::sheet::{Progress, Sheet, width_of};
 
 use super::element::Element;
 use super::geometry::Point;
-use super::labels::text_width;
+use super::labels::Weight;
 use super::strokes::Pen;
 use crate::story::Tone;
 use ringscope_engine::base::{Date, NodeId, RequestId};
-use ringscope_engine::protocol::Address;
 use ringscope_engine::storage::ItemKey;
 
-/// The size of all text, and the height of a line of it and of a pill.
+/// The usual size of text, and the height of a line of it and of a pill.
 pub const FONT: f64 = 12.0;
 pub const LINE: f64 = 14.0;
 pub const PILL: f64 = 20.0;
 
 /// The width of a pill around a text.
 pub fn pill_width(text: &str) -> f64 {
-    (text_width(text, FONT) + 10.0).max(PILL)
+    (width_of(text, Ink::Strong) + 10.0).max(PILL)
 }
 
 /// The width by which the longest of the reader's names stretches a disc. A column of nodes needs that much more.
@@ -47,7 +46,7 @@ pub fn badge_width(name: &str, radius: f64) -> f64 {
     if name.chars().count() == 1 {
         2.0 * radius
     } else {
-        (text_width(name, FONT) + 6.0).max(2.0 * radius)
+        (width_of(name, Ink::Strong) + 6.0).max(2.0 * radius)
     }
 }
 
@@ -66,6 +65,13 @@ pub enum Ink {
     Node(NodeId),
 }
 
+impl Ink {
+    /// The weight of a text in this colour.
+    pub fn weight(self) -> Weight {
+        if self == Self::Plain { Weight::Regular } else { Weight::Bold }
+    }
+}
+
 impl From<Tone> for Ink {
     fn from(tone: Tone) -> Self {
         match tone {
@@ -73,15 +79,6 @@ impl From<Tone> for Ink {
             Tone::Good => Self::Good,
             Tone::Warn => Self::Warn,
             Tone::Bad => Self::Bad,
-        }
-    }
-}
-
-impl From<Address> for Ink {
-    fn from(who: Address) -> Self {
-        match who {
-            Address::Client(_) => Self::Strong,
-            Address::Node(node) => Self::Node(node),
         }
     }
 }

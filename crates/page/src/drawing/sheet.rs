@@ -13,8 +13,6 @@ use crate::text;
 use ringscope_engine::base::{NodeId, RequestId};
 use ringscope_engine::storage::ItemKey;
 
-/// The width of regular text, relative to semi-bold text.
-const REGULAR: f64 = 0.9;
 /// The distance between the lines of a paragraph.
 const LEADING: f64 = LINE + 3.0;
 const HEADING: f64 = 26.0;
@@ -371,7 +369,7 @@ impl Sheet {
 }
 
 pub fn width_of(text: &str, ink: Ink) -> f64 {
-    text_width(text, FONT) * if ink == Ink::Plain { REGULAR } else { 1.0 }
+    text_width(text, FONT, ink.weight())
 }
 
 /// The height at which an entry of this width shows both texts in full.

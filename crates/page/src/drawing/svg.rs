@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use super::element::{Colours, Element};
 use super::geometry::{CENTRE, Point, at_turn};
+use super::labels::Weight;
 use super::palette;
 use super::paths::translate;
 use super::picture::{Anchor, End, FONT, Ink, PILL, Picture, Shape, Sheet, around, pill_width};
@@ -49,7 +50,7 @@ pub fn document(drawing: Element, size: Point) -> Element {
         .length("width", size.x)
         .length("height", size.y)
         .set("viewBox", &format!("0 0 {size}"))
-        .set("font-family", "system-ui, sans-serif")
+        .set("font-family", "Ringscope Figtree, Figtree, Arial, sans-serif")
         .length("font-size", FONT)
         .child(Element::rect([Point::new(0.0, 0.0), size], 0.0).fill("surface"))
         .child(drawing)
@@ -79,20 +80,26 @@ impl Ink {
     }
 }
 
-/// A line of text around the height of a point. `colour` names a variable of the style sheet.
+/// A line of text of the usual size around the height of a point. `colour` names a variable of the style sheet.
 pub fn text(at: Point, text: &str, anchor: Anchor, colour: &str, is_bold: bool) -> Element {
+    let weight = if is_bold { Weight::Bold } else { Weight::Regular };
+    text_in(at, text, anchor, FONT, weight).fill(colour)
+}
+
+/// The same in any size, and without a colour.
+pub fn text_in(at: Point, text: &str, anchor: Anchor, font: f64, weight: Weight) -> Element {
     let anchor = match anchor {
         Anchor::Start => "start",
         Anchor::Middle => "middle",
         Anchor::End => "end",
     };
-    Element::new("text")
+    let text = Element::new("text")
         .with_text(text)
         .length("x", at.x)
-        .length("y", at.y + 0.35 * FONT)
+        .length("y", at.y + 0.35 * font)
         .set("text-anchor", anchor)
-        .set("font-weight", if is_bold { "600" } else { "400" })
-        .fill(colour)
+        .set("font-weight", weight.number());
+    if font == FONT { text } else { text.length("font-size", font) }
 }
 
 fn with_shape(group: Element, shape: &Shape) -> Element {
@@ -120,12 +127,12 @@ fn with_shape(group: Element, shape: &Shape) -> Element {
         }
         Shape::Card { area, ink, is_solid } => {
             let [_, outline, tint] = ink.variables();
-            let card = Element::rect(area, 5.0).fill(if is_solid { &tint } else { "surface" });
+            let card = Element::rect(area, 7.0).fill(if is_solid { &tint } else { "surface" });
             group.child(card.stroke(&outline, 1.0).dashed(!is_solid))
         }
         Shape::Heat { area, share } => {
             let opacity = hundredths(0.05 + 0.95 * share);
-            group.child(Element::rect(area, 2.0).fill("heat").set("fill-opacity", &opacity))
+            group.child(Element::rect(area, 2.0).fill("accent").set("fill-opacity", &opacity))
         }
         Shape::Dot { at, ink, is_filled } => {
             let [_, colour, _] = ink.or_strong().variables();
@@ -136,8 +143,8 @@ fn with_shape(group: Element, shape: &Shape) -> Element {
             let [from, to] = turns.map(|it| centre.plus(at_turn(it, radius).minus(CENTRE), 1.0));
             let (r, is_long) = (tenths(radius), u8::from(turns[1] - turns[0] > 0.5));
             let arc = format!("M{from}A{r} {r} 0 {is_long} 1 {to}");
-            let arc = Element::line(&arc, &Ink::Node(node).variables()[0], 7.0);
-            group.child(arc.set("stroke-opacity", ".45"))
+            let arc = Element::line(&arc, &Ink::Node(node).variables()[0], 5.0);
+            group.child(arc.set("stroke-opacity", ".6"))
         }
         Shape::Text { at, text: ref words, ink, anchor, has_halo } => {
             let words = text(at, words, anchor, &ink.variables()[0], ink != Ink::Plain);
@@ -158,9 +165,8 @@ fn with_shape(group: Element, shape: &Shape) -> Element {
 
 /// Gives a shape the look of a node's disc, and returns it with the colour of the text on it.
 pub fn painted_as_node(disc: Element, node: NodeId, is_up: bool) -> (Element, String) {
-    let colour = palette::colour(node);
     match is_up {
-        true => (disc.fill(&format!("node-{colour}")), format!("ink-{colour}")),
+        true => (disc.fill(&format!("node-{}", palette::colour(node))), "on-fill".into()),
         false => (disc.fill("surface-2").stroke("edge", 1.0).dashed(true), "muted".into()),
     }
 }

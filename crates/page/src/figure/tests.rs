@@ -399,22 +399,3 @@ fn the_ring_moves_far_fewer_items_than_the_remainder_in_the_essay() {
         assert!(!texts.contains(&"Stages".to_owned()));
     }
 }
-
-#[test]
-fn the_colours_of_the_essay_are_those_of_its_figures() {
-    let figures = concat!(
-        include_str!("../../../../www/style/base.css"),
-        include_str!("../../../../www/style/ring.css")
-    );
-    let own = include_str!("../../../../www/essay/essay.css");
-    let values = |css: &'static str, name: &str| {
-        Vec::from_iter(css.lines().filter_map(|it| it.trim().strip_prefix(&format!("--{name}: "))))
-    };
-    for name in "good warn bad accent node-0 node-1 node-2 node-3 node-4".split(' ') {
-        assert_eq!(
-            (values(own, name), 2),
-            (values(figures, name), values(own, name).len()),
-            "{name}"
-        );
-    }
-}

@@ -6,6 +6,7 @@
 //! and time is linear within a part.
 
 use super::commands::readable;
+use super::tick_names::Subject;
 use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{EventSeq, VirtualTime};
@@ -41,6 +42,8 @@ pub struct Tick {
     pub event: EventSeq,
     pub at: VirtualTime,
     pub words: String,
+    /// What its name above the slider says, if it has one.
+    pub subject: Option<Subject>,
     pub share: f64,
     /// Whether it is before the cursor.
     pub is_past: bool,
@@ -156,26 +159,25 @@ fn ticks(
     now: EventSeq,
     words: fn(&Command) -> String,
 ) -> Vec<Tick> {
-    // Marks of commands are left out, since the list has the commands themselves.
-    let marks = branch.marks().iter().filter(|mark| mark.kind != MarkKind::Command);
-    let marks = marks
-        .rev()
-        .take(MAX_MARKS)
-        .map(|mark| (TickKind::Mark(mark.kind), mark.event, mark.at, mark.words.clone()));
-    let lines = branch
-        .lines()
-        .rev()
-        .take(MAX_MARKS)
-        .map(|step| (TickKind::Line, step.after, step.at, words(&step.command)));
-    let tick = |(kind, event, at, words): (TickKind, EventSeq, VirtualTime, String)| Tick {
+    let tick = |kind, event, at: VirtualTime, words, subject| Tick {
         kind,
         event,
         at,
         words,
+        subject,
         share: share_of(knots, at.0 as f64),
         is_past: event < now,
     };
-    let mut ticks: Vec<Tick> = lines.chain(marks).map(tick).collect();
+    // Marks of commands are left out, since the list has the commands themselves.
+    let marks = branch.marks().iter().filter(|mark| mark.kind != MarkKind::Command);
+    let marks = marks.rev().take(MAX_MARKS).map(|mark| {
+        let subject = (mark.kind == MarkKind::Named).then(|| Subject::of_bookmark(&mark.words));
+        tick(TickKind::Mark(mark.kind), mark.event, mark.at, mark.words.clone(), subject)
+    });
+    let lines = branch.lines().rev().take(MAX_MARKS).map(|step| {
+        tick(TickKind::Line, step.after, step.at, words(&step.command), Subject::of(&step.command))
+    });
+    let mut ticks: Vec<Tick> = lines.chain(marks).collect();
     ticks.sort_by_key(|it| it.event);
     ticks.drain(..ticks.len().saturating_sub(MAX_MARKS));
     ticks

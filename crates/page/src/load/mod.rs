@@ -17,11 +17,7 @@ use crate::later;
 pub const WORKLOAD: Tab = Tab::new("workload", later!("Workload"), &[Panel::Workload]);
 pub const RESULTS: Tab = Tab::new("results", later!("Results"), &[Panel::Charts]);
 pub const COMPARE: Tab = Tab::new("compare", later!("Compare"), &[Panel::Workload]).wide();
-pub const FIND: Tab = Tab::new("find", later!("Find"), &[Panel::Workload]).wide();
+pub const FIND: Tab = Tab::new("find", later!("Find"), &[Panel::Workload]);
 
-pub const PLACE: Place = Place {
-    id: "load",
-    label: later!("Load"),
-    icon: "M3.5 17V11M8 17V6M12.5 17V9M17 17V3.5",
-    tabs: &[WORKLOAD, RESULTS, COMPARE, FIND],
-};
+pub const PLACE: Place =
+    Place { id: "load", label: later!("Load"), tabs: &[WORKLOAD, RESULTS, COMPARE, FIND] };

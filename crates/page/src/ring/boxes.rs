@@ -10,7 +10,8 @@ use super::zones;
 use crate::cluster::faults::suspicion_words;
 use crate::drawing::clients::{Clients, is_load};
 use crate::drawing::geometry::{CENTRE, Point, Rect};
-use crate::drawing::picture::{Ink, width_of};
+use crate::drawing::labels::{Weight, text_width};
+use crate::drawing::picture::{FONT, Ink, width_of};
 use crate::story::{Story, Tone};
 use crate::text;
 use crate::text::counts;
@@ -24,6 +25,8 @@ pub const DISC: f64 = 14.0;
 /// The space between the outline of a box and its rows, and that between two rows.
 pub const PADDING: f64 = 4.0;
 pub const ROW_GAP: f64 = 2.0;
+/// The distance between the blocks of a queue.
+pub const BLOCK: f64 = 7.5;
 
 /// How much a box or a label says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -37,6 +40,21 @@ pub enum Form {
 
 impl Form {
     pub const ALL: [Self; 3] = [Self::Full, Self::Short, Self::Least];
+
+    /// Number of blocks in a queue.
+    pub fn blocks(self) -> u8 {
+        if self == Self::Least { 4 } else { 8 }
+    }
+}
+
+/// What gives a box its colour, from the least to the most urgent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum State {
+    Plain,
+    Newest,
+    Stale,
+    Overloaded,
+    Down,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -108,15 +126,42 @@ impl NodeBox {
         self.badge_width() + if position > 0.0 { position + PADDING + 1.0 } else { 0.0 }
     }
 
+    pub fn state(&self) -> State {
+        let of_value = |row: &Row| match row.tone {
+            Tone::Good => State::Newest,
+            Tone::Warn | Tone::Bad => State::Stale,
+            Tone::Plain => State::Plain,
+        };
+        let values = self.rows.iter().filter(|it| it.kind.is_value()).map(of_value);
+        match values.max() {
+            _ if !self.is_up => State::Down,
+            _ if self.is_overloaded => State::Overloaded,
+            state => state.unwrap_or(State::Plain),
+        }
+    }
+
+    /// Returns the row that stands beside the letter in the place of a role, and the other rows.
+    pub fn head_and_rows(&self, form: Form) -> (Option<&Row>, &[Row]) {
+        let has_room = self.role.is_empty() && form != Form::Least;
+        match self.rows.split_first() {
+            Some((first, others)) if has_room && first.kind == Kind::Work => (Some(first), others),
+            _ => (None, &self.rows),
+        }
+    }
+
     pub(super) fn size_in(&self, form: Form) -> [f64; 2] {
-        let ([width, height], badge) = (size_of(&self.rows, form), self.name_width());
+        let (head, rows) = self.head_and_rows(form);
+        let ([width, height], badge) = (size_of(rows, form), self.name_width());
         let after_badge = |width: f64| badge + if width > 0.0 { PADDING + width } else { 0.0 };
-        let head = 2.0 * (DISC - PADDING);
-        let inner = match form != Form::Least {
-            true => {
-                [after_badge(width_of(&self.role, Ink::Plain)).max(width), head + ROW_GAP + height]
-            }
-            false => [after_badge(width), head.max(height)],
+        let letter = 2.0 * (DISC - PADDING);
+        let inner = if form == Form::Least {
+            [after_badge(width), letter.max(height)]
+        } else {
+            let role =
+                width_of(&self.role, Ink::Plain) + if self.role.is_empty() { 0.0 } else { PADDING };
+            let beside = head.map_or(role, |it| it.width(form));
+            let below = if rows.is_empty() { 0.0 } else { ROW_GAP + height + 1.0 };
+            [after_badge(beside).max(width), letter + below]
         };
         inner.map(|side| (side + 2.0 * PADDING).ceil())
     }
@@ -148,33 +193,63 @@ impl Row {
         [&*self.tag, if is_bare { ":" } else { "" }].concat()
     }
 
-    pub fn is_bold(&self) -> bool {
-        self.kind.icon().is_none()
-            && !matches!(self.kind, Kind::Load | Kind::Suspected | Kind::Key(_))
+    pub fn weight(&self) -> Weight {
+        match self.kind {
+            Kind::Load | Kind::Suspected | Kind::Key(_) | Kind::Queue(_) => Weight::Regular,
+            kind if kind.icon().is_some() => Weight::Regular,
+            _ => Weight::Bold,
+        }
+    }
+
+    /// The size of its text. A tag has the usual size.
+    pub fn font(&self, form: Form) -> f64 {
+        match form {
+            Form::Full if self.is_alone => 17.0,
+            Form::Short if self.is_alone => 15.0,
+            Form::Full if matches!(self.kind, Kind::Client | Kind::Work) => 13.0,
+            _ => FONT,
+        }
+    }
+
+    /// Values that share a box differ by the colours of their frames.
+    pub fn has_frame(&self) -> bool {
+        self.kind.is_value() && !self.is_alone
     }
 
     /// The widths of its icon, its tag and its text, each with the space after it.
     pub fn widths(&self, form: Form) -> [f64; 3] {
-        if let Kind::Queue(_) = self.kind {
+        let text = text_width(self.text(form), self.font(form), self.weight());
+        let spaced = |width: f64| if width > 0.0 { width + PADDING } else { 0.0 };
+        match self.kind {
             // A box keeps its size, however long its queue is.
-            return [if form == Form::Least { 44.0 } else { 104.0 }, 0.0, 0.0];
+            Kind::Queue(_) => [0.0, spaced(text), BLOCK * f64::from(form.blocks())],
+            kind => {
+                let has_icon = kind.icon().is_some() || matches!(kind, Kind::Key(_));
+                [
+                    if has_icon { 14.0 } else { 0.0 },
+                    spaced(width_of(&self.tag(form), Ink::Plain)),
+                    text,
+                ]
+            }
         }
-        [
-            if self.kind.icon().is_some() || matches!(self.kind, Kind::Key(_)) {
-                14.0
-            } else {
-                0.0
-            },
-            if self.tag.is_empty() { 0.0 } else { width_of(&self.tag(form), Ink::Plain) + PADDING },
-            width_of(self.text(form), if self.is_bold() { Ink::Strong } else { Ink::Plain }),
-        ]
     }
 
-    pub fn height(&self) -> f64 {
+    /// With its margins.
+    fn width(&self, form: Form) -> f64 {
+        let margins = match form {
+            Form::Full if self.is_alone => 12.0,
+            _ if self.kind.is_value() => 6.0,
+            Form::Least => 2.0,
+            _ => 4.0,
+        };
+        self.widths(form).iter().sum::<f64>() + margins
+    }
+
+    pub fn height(&self, form: Form) -> f64 {
         match self.kind {
-            Kind::Figure => 24.0,
-            kind if kind.has_frame() || self.bar.is_some() => 19.0,
-            _ => 14.0,
+            Kind::Figure => 28.0,
+            _ if self.has_frame() || self.bar.is_some() => 19.0,
+            _ => self.font(form) + 2.0,
         }
     }
 }
@@ -182,9 +257,7 @@ impl Row {
 /// The size of rows, one above the other.
 fn size_of(rows: &[Row], form: Form) -> [f64; 2] {
     rows.iter().fold([0.0, -ROW_GAP], |[width, height]: [f64; 2], row| {
-        let frame = if row.kind.has_frame() { 6.0 } else { 0.0 };
-        let own = row.widths(form).iter().sum::<f64>() + frame;
-        [width.max(own), height + ROW_GAP + row.height()]
+        [width.max(row.width(form)), height + ROW_GAP + row.height(form)]
     })
 }
 
@@ -251,6 +324,9 @@ pub(super) fn nodes(scene: &Scene) -> Vec<NodeBox> {
         rows.iter_mut()
             .filter(|_| scene.is_plain || !scene.names_replicas)
             .for_each(|row| row.tag.clear());
+        if let [only] = &mut Vec::from_iter(rows.iter_mut().filter(|it| it.kind.is_value()))[..] {
+            only.is_alone = true;
+        }
         let (mut role, is_selected) =
             (role(status, standing, replica, scene), scene.is_selected(node));
         let is_notable = is_selected || status.paused || !role.is_empty() || replica.is_some();
@@ -258,21 +334,21 @@ pub(super) fn nodes(scene: &Scene) -> Vec<NodeBox> {
         rows.extend(story.filter(|_| scene.board.is_none()).and_then(|it| rows::asked(it, node)));
         rows.extend(story.filter(|it| it.coordinator == Some(node)).and_then(rows::votes));
         let queue = scene.queues.as_ref().zip(status.queue);
+        let zone = scene.names_zones.then(|| zone_texts(status));
         if let Some((queues, queue)) = queue {
-            if role.is_empty() {
-                role = queues::length_words(queue);
-            } else if status.up && standing == NodeRole::Member {
-                rows.push(Row::new(Kind::Load, Tone::Plain, queues::length_words(queue)));
+            let [work, mut waiting] = queues.rows(node, queue, status.up);
+            waiting.texts = zone.clone().unwrap_or_default();
+            let second = if status.up { Some(waiting) } else { zone.map(zone_row) };
+            if !status.up {
+                // Its first row says so, also in a small box.
+                role.clear();
+                rows.retain(|it| it.kind != Kind::Suspected);
             }
-            rows.extend(queues.rows(node, queue, status.up));
-        } else if scene.shows_load() {
-            rows.push(rows::load(load, (has_zones && !scene.names_zones).then_some(status.zone.0)));
-        }
-        if scene.names_zones {
-            let short = text::names::given_zone(status.zone);
-            let short = short.unwrap_or_else(|| format!("z{}", status.zone.number()));
-            let texts = [zones::name(status.zone), short];
-            rows.push(Row { texts, ..Row::new(Kind::Load, Tone::Plain, "") });
+            rows.splice(..0, [work].into_iter().chain(second));
+        } else {
+            let tag = (has_zones && !scene.names_zones).then_some(status.zone.0);
+            rows.extend(scene.shows_load().then(|| rows::load(load, tag)));
+            rows.extend(zone.map(zone_row));
         }
         let token = only_token(scene.lists.ring(), node).filter(|_| !scene.is_stage);
         let position = token.map(|it| it.to_string()).filter(|it| *it != text::name(node));
@@ -297,6 +373,16 @@ pub(super) fn nodes(scene: &Scene) -> Vec<NodeBox> {
         }
     };
     scene.seated().map(of).collect()
+}
+
+/// The name of a node's zone, and a shorter one.
+fn zone_texts(status: &NodeStatus) -> [String; 2] {
+    let short = text::names::given_zone(status.zone);
+    [zones::name(status.zone), short.unwrap_or_else(|| format!("z{}", status.zone.number()))]
+}
+
+fn zone_row(texts: [String; 2]) -> Row {
+    Row { texts, ..Row::new(Kind::Load, Tone::Plain, "") }
 }
 
 fn role(

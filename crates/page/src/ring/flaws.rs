@@ -12,7 +12,8 @@ use super::sprites::{Look, Sprite, Traffic};
 use super::touch::Highlight;
 use crate::drawing::element::Element;
 use crate::drawing::geometry::{CENTRE, Point, Rect, at_turn};
-use crate::drawing::picture::{FONT, Ink, width_of};
+use crate::drawing::labels::{Weight, text_width};
+use crate::drawing::picture::FONT;
 use crate::session::PageSession;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::Capability;
@@ -67,16 +68,16 @@ pub(super) fn collect(element: &Element, mut origin: Point, texts: &mut Vec<(Str
         origin = origin.plus(Point::new(x.parse().unwrap(), y.parse().unwrap()), 1.0);
     }
     if let ("text", Some(text)) = (element.tag, &element.text) {
-        let width = width_of(
-            text.trim(),
-            if value("font-weight") == "600" { Ink::Strong } else { Ink::Plain },
-        );
+        let is_bold = value("font-weight") == Weight::Bold.number();
+        let font = value("font-size").parse().unwrap_or(FONT);
+        let width =
+            text_width(text.trim(), font, if is_bold { Weight::Bold } else { Weight::Regular });
         let side = ["end", "middle", "start"].iter().position(|it| *it == value("text-anchor"));
         let [x, y] = ["x", "y"].map(|name| value(name).parse::<f64>().unwrap());
-        let at = Point::new(x + (side.unwrap() as f64 - 1.0) * width / 2.0, y - 0.35 * FONT);
+        let at = Point::new(x + (side.unwrap() as f64 - 1.0) * width / 2.0, y - 0.35 * font);
         texts.push((
             text.trim().to_owned(),
-            Rect { centre: origin.plus(at, 1.0), size: [width, FONT + 1.0] },
+            Rect { centre: origin.plus(at, 1.0), size: [width, font + 1.0] },
         ));
     }
     element.children.iter().for_each(|child| collect(child, origin, texts));
@@ -161,7 +162,9 @@ pub fn misdrawn(session: &PageSession, scene: &Scene) -> Vec<String> {
                 name.is_some_and(|it| !has_room || it.text.starts_with(&focus.key.in_table()));
             let owners = focus.walk.iter().filter(|it| matches!(it.verdict, Verdict::Owner { .. }));
             require(
-                focus.partition.is_some() || layout.ranks.len() == owners.count(),
+                focus.partition.is_some()
+                    || !scene.is_about_placement()
+                    || layout.ranks.len() == owners.count(),
                 "a replica has no number",
             );
             require(is_named, "the name of the item is cut or left out");

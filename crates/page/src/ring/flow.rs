@@ -22,6 +22,8 @@ const SPREAD: f64 = 7.0;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
     pub at: Point,
+    /// The unit vector of its direction.
+    pub along: Point,
     pub is_retry: bool,
 }
 
@@ -63,8 +65,8 @@ pub fn dots(session: &PageSession, layout: &Layout, has_stations: bool) -> Vec<D
         let share = ((session.cursor_us() - it.at.0 as f64) / TRAVEL.0 as f64).clamp(0.0, 1.0);
         let share = if has_stations { ((share * 3.0).floor().min(2.0) + 0.5) / 3.0 } else { share };
         let (along, aside) = (path.direction(share), 2.0 * lot(it) / shown.min(1.0) - 1.0);
-        let at = path.at(share).plus(Point::new(along.y, -along.x), SPREAD * aside);
-        Some(Dot { at, is_retry: it.is_retry })
+        let at = path.at(share).plus(Point::new(along.y, -along.x), SPREAD * aside * share.sqrt());
+        Some(Dot { at, along, is_retry: it.is_retry })
     };
     under_way.filter(|it| lot(it) < shown).filter_map(dot).collect()
 }

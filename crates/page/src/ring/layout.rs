@@ -28,10 +28,12 @@ use ringscope_engine::base::{ClientId, NodeId};
 use ringscope_engine::protocol::{Address, Capability};
 use ringscope_engine::ring::{Positions, Token};
 
-/// The side of a room above which the whole picture grows, with its text.
-const USUAL_SIDE: f64 = 480.0;
+/// The side of a room whose size is not known.
+const UNKNOWN_SIDE: f64 = 480.0;
+/// The room above which the whole picture grows, with its text.
+const USUAL_ROOM: [f64; 2] = [540.0, 420.0];
 /// The same for the stage of a game or a lesson, whose messages are clicked.
-const GAME_ROOM: [f64; 2] = [640.0, 360.0];
+const GAME_ROOM: [f64; 2] = [520.0, 340.0];
 /// On a larger stage, the eye would have to travel too far.
 const LARGEST_STAGE: [f64; 2] = [620.0, 400.0];
 /// Number of nodes up to which they stand at the edge of the stage. More of them stand in a circle.
@@ -39,8 +41,9 @@ const STAGED_NODES: usize = 8;
 /// The angles of a client, B, another client, C and A, which leave the most room for their messages.
 const TRIANGLE: [f64; 5] = [0.82, 1.0, 1.18, 1.385, 1.615];
 /// The forms of the boxes and the scales of the ring that are tried, one after the other.
-const TRIES: [(Form, f64); 6] = [
+const TRIES: [(Form, f64); 7] = [
     (Form::Full, 1.0),
+    (Form::Full, 0.86),
     (Form::Short, 1.0),
     (Form::Short, 0.88),
     (Form::Least, 1.0),
@@ -54,9 +57,13 @@ const LEAST_RADII: [f64; 3] = [95.0, 80.0, 0.0];
 /// The least radius of a lesson's ring, as shares of its room's width and height.
 const LEAST_IN_LESSON: [f64; 2] = [0.28, 0.355];
 
-/// The least radius of the playground's ring, by the room that it needs for that.
+/// Number of nodes up to which the playground's ring keeps [`LARGE_IN_PLAYGROUND`].
+const FEW_NODES: usize = 6;
+/// A least radius, after the room that it needs.
+const LARGE_IN_PLAYGROUND: ([f64; 2], f64) = ([640.0, 420.0], 168.0);
+/// The same for more nodes, and for smaller rooms.
 const LEAST_IN_PLAYGROUND: [([f64; 2], f64); 5] = [
-    ([700.0, 440.0], 180.0),
+    ([640.0, 420.0], 143.0),
     ([500.0, 400.0], 140.0),
     ([340.0, 520.0], 140.0),
     ([340.0, 220.0], 95.0),
@@ -71,7 +78,7 @@ pub struct Band(pub f64);
 
 impl Band {
     pub fn inner(self) -> f64 {
-        self.0 - (self.0 / 9.0).clamp(8.0, 14.0)
+        self.0 - (self.0 / 24.0).clamp(4.5, 6.0)
     }
 
     pub fn middle(self) -> f64 {
@@ -80,13 +87,15 @@ impl Band {
 
     /// The distance of the items from the centre.
     pub fn rim(self) -> f64 {
-        self.inner() - 10.0
+        self.inner() - 12.0
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
     pub room: Rect,
+    /// CSS pixels for each unit of the picture.
+    zoom: f64,
     pub band: Band,
     /// Those of a numbered ring.
     pub positions: Option<Positions>,
@@ -109,13 +118,14 @@ pub struct Layout {
 impl Layout {
     /// Nodes as discs around an empty ring. `size` is that of the room in CSS pixels, or 0 if it is not known.
     pub fn bare(seats: Seats, size: [u32; 2]) -> Self {
-        let [width, height] = size.map(|px| if px == 0 { USUAL_SIDE } else { f64::from(px) });
-        let zoom = (width.min(height) / USUAL_SIDE).max(1.0);
+        let [width, height] = size.map(|px| if px == 0 { UNKNOWN_SIDE } else { f64::from(px) });
+        let zoom = (width / USUAL_ROOM[0]).min(height / USUAL_ROOM[1]).max(1.0);
         let size @ [width, height] = [width, height.min(width)].map(|side| (side / zoom).round());
         let mut layout = Self {
             room: Rect { centre: CENTRE, size },
+            zoom,
             // A box has room beside the band, or else in a corner.
-            band: Band((width / 2.0 - 102.0).max(width * 0.245).min(height * 0.36)),
+            band: Band((width / 2.0 - 102.0).max(width * 0.245).min(height * 0.4)),
             positions: None,
             is_stage: false,
             stands: Vec::new(),
@@ -146,6 +156,7 @@ impl Layout {
             if is_idle && scene.newcomer.is_some() { Clients::NONE } else { scene.clients };
         let mut layout =
             Self { nodes, is_stage, clients, positions: scene.lists.ring().positions(), ..bare };
+        layout.zoom *= zoom.max(1.0);
         if (scene.guide.is_some() || scene.is_playground()) && size[0] < size[1] {
             // In a narrow room, boxes can stand above and below the ring.
             layout.room.size[1] *= f64::from(size[1]) / f64::from(size[0].max(1));
@@ -178,7 +189,7 @@ impl Layout {
 
     /// Whether there is no room for a menu beside a message.
     pub fn is_compact(&self) -> bool {
-        self.room.size[0].min(self.room.size[1]) < 400.0
+        self.zoom * self.room.size[0].min(self.room.size[1]) < 400.0
     }
 
     /// Whether some nodes are only discs.
@@ -333,7 +344,8 @@ impl Layout {
     /// The least radius of a playground without a crowd, whose discs need room all around the band.
     fn radius_in_playground(&self, scene: &Scene) -> Option<f64> {
         let fits = |room: [f64; 2]| room[0] <= self.room.size[0] && room[1] <= self.room.size[1];
-        let least = LEAST_IN_PLAYGROUND.into_iter().find(|it| fits(it.0));
+        let large = (self.nodes.len() <= FEW_NODES).then_some(LARGE_IN_PLAYGROUND);
+        let least = large.into_iter().chain(LEAST_IN_PLAYGROUND).find(|it| fits(it.0));
         least.filter(|_| scene.is_playground()).map(|it| it.1)
     }
 
@@ -414,7 +426,7 @@ impl Layout {
             None => 0.75 + node_turn(at, right) / 2.0,
             Some(below) => 1.25 + node_turn(below, order.len() - right) / 2.0,
         };
-        let margin = if self.is_compact() { 0.0 } else { 3.0 * GAP };
+        let margin = if self.is_compact() { 0.0 } else { 2.0 * GAP };
         let size = [0, 1].map(|side| (self.room.size[side] - margin).min(LARGEST_STAGE[side]));
         // Two boxes that have no room side by side would push each other out of their order.
         let is_narrow = self.nodes.iter().any(|it| it.size_in(Form::Full)[0] > 0.44 * size[0]);

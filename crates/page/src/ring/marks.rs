@@ -74,7 +74,7 @@ impl Mark {
     pub(crate) fn ink(self) -> Ink {
         match self {
             // Green would say that the replica is up to date.
-            Self::Counted => Ink::Accent,
+            Self::Counted => Ink::Strong,
             Self::Stale => Ink::Warn,
             Self::Late | Self::Rebuilding | Self::OnlyHint => Ink::Plain,
             Self::Refused | Self::TimedOut | Self::Preempted | Self::Overloaded => Ink::Bad,

@@ -75,7 +75,9 @@ pub(super) fn place(layout: &mut Layout, scene: &Scene, lit: &[Span]) {
     let dots = if is_plain { &[] } else { scene.items.dots() };
     let suffix = |dot: &Dot| if dot.state == State::Differs { " ≠" } else { "" };
     if let Some(focus @ Focus { key, .. }) = &scene.focus {
-        if !scene.is_plain {
+        let pin = at_turn(layout.turn_of_item(key.position), layout.band.rim());
+        layout.taken.add(Rect::at(pin).grown(3.0));
+        if scene.is_about_placement() {
             place_ranks(layout, focus, scene.names_replicas);
         }
         let suffix = dots.iter().find(|dot| dot.key.position == key.position).map_or("", suffix);
@@ -107,9 +109,8 @@ pub(super) fn place(layout: &mut Layout, scene: &Scene, lit: &[Span]) {
         });
     }
     // The other names give way to the messages of a request, and to traffic.
-    if scene.queues.is_some()
-        || lit.is_empty() && scene.story.as_ref().is_some_and(|it| !it.is_over())
-    {
+    let has_messages = scene.story.as_ref().is_some_and(|it| !it.is_over());
+    if scene.queues.is_some() || lit.is_empty() && (has_messages || !scene.is_about_placement()) {
         return;
     }
     let ink = |dot: &Dot| match lit.iter().find(|span| span.contains(dot.key.position)) {
@@ -169,8 +170,8 @@ fn position_after(name: &str, place: Token, layout: &Layout) -> String {
 
 /// Names the tokens that the search for replicas skips for their zone, if it is short.
 fn place_skips(layout: &mut Layout, scene: &Scene) {
-    let Some(focus) = scene.focus.as_ref().filter(|it| it.walk.len() <= 8 && scene.names_zones)
-    else {
+    let has_search = scene.names_zones && !layout.ranks.is_empty();
+    let Some(focus) = scene.focus.as_ref().filter(|it| it.walk.len() <= 8 && has_search) else {
         return;
     };
     for step in focus.walk.iter().filter(|it| it.verdict == Verdict::SameZone) {
@@ -180,9 +181,7 @@ fn place_skips(layout: &mut Layout, scene: &Scene) {
 
 /// With vnodes, another box can be nearer to a replica's token, so its number comes with its letter.
 fn place_ranks(layout: &mut Layout, focus: &Focus, has_numbers: bool) {
-    let (radius, pin) =
-        (layout.band.middle(), at_turn(layout.turn_of_item(focus.key.position), layout.band.rim()));
-    layout.taken.add(Rect::at(pin).grown(3.0));
+    let radius = layout.band.middle();
     for step in focus.walk.iter().filter(|_| focus.partition.is_none()) {
         let Verdict::Owner { place } = step.verdict else { continue };
         let (node, number) = (step.vnode.node, place + 1);
@@ -207,7 +206,7 @@ fn place_ranks(layout: &mut Layout, focus: &Focus, has_numbers: bool) {
 
 /// Names the partitions. In a puzzle, which must not depend on colours, each arc has its node's letter.
 fn place_arcs(layout: &mut Layout, scene: &Scene) {
-    let (ring, radius) = (scene.lists.ring(), layout.band.middle());
+    let ring = scene.lists.ring();
     for (at, vnode) in ring.vnodes().iter().enumerate() {
         let text = match scene.partitions.get(at) {
             Some(partition) if scene.has_ranges() => partition.to_string(),
@@ -216,8 +215,8 @@ fn place_arcs(layout: &mut Layout, scene: &Scene) {
         };
         let (subject, ink, arc) = (Subject::Arc, Ink::Strong, ring.width(at));
         let (turn, size) = (vnode.token.turn() - arc / 2.0, [width_of(&text, ink), LINE]);
-        let rect = Rect { centre: at_turn(turn, radius), size };
-        let is_wide = arc * TAU * radius > size[0] + 4.0;
+        let rect = Rect { centre: at_turn(turn, layout.band.middle()), size };
+        let is_wide = arc * TAU * layout.band.middle() > size[0] + 4.0;
         // A letter fits on the band, but the name of a partition reads better at the rim.
         if is_wide && !scene.has_secret() && name(layout, subject, [&text, ""], ink, turn) {
             continue;

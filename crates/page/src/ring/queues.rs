@@ -10,7 +10,7 @@ use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::sim::{QueueStatus, Waiting, World};
 
 /// The operations of a queue from its head to its tail, and then free places. Of a longer queue, a sample.
-pub type Blocks = [Option<Waiting>; 12];
+pub type Blocks = [Option<Waiting>; 8];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Queues {
@@ -34,20 +34,17 @@ impl Queues {
         })
     }
 
-    /// The rows of a node's box: its queue, and how busy the node is.
+    /// The two rows of a node's box: one figure for its work, and its queue.
     pub(super) fn rows(&self, node: NodeId, queue: QueueStatus, is_up: bool) -> [Row; 2] {
-        let busy = queue.busy_percent;
+        let (busy, count) = (queue.busy_percent, counts::short(queue.waiting as usize));
         let (tone, texts) = match queue.is_overloaded {
-            _ if !is_up => (Tone::Bad, [String::new(), text!("down").to_owned()]),
-            // A small box has no other room for the length.
-            true => {
-                (Tone::Bad, [text!("overloaded").to_owned(), counts::short(queue.waiting as usize)])
-            }
+            _ if !is_up => (Tone::Plain, [(); 2].map(|()| text!("down").to_owned())),
+            true => (Tone::Bad, [length_words(queue), count]),
             false => (Tone::Plain, [text!("{busy}% busy", busy), text!("{busy}%", busy)]),
         };
         [
-            Row::new(Kind::Queue(self.blocks[node.index()]), Tone::Plain, ""),
-            Row { texts, ..Row::new(Kind::Load, tone, "") },
+            Row { texts, ..Row::new(Kind::Work, tone, "") },
+            Row::new(Kind::Queue(self.blocks[node.index()]), tone, ""),
         ]
     }
 

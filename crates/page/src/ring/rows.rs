@@ -37,7 +37,9 @@ pub enum Kind {
     Disk,
     Votes,
     Load,
-    /// The operations that wait.
+    /// How busy a node is under traffic.
+    Work,
+    /// The operations that wait. Its text stands before them.
     Queue(Blocks),
     /// The meaning of a block in a queue.
     Key(Waiting),
@@ -65,17 +67,9 @@ impl Kind {
         })
     }
 
-    pub fn has_frame(self) -> bool {
-        !matches!(
-            self,
-            Self::Note
-                | Self::Votes
-                | Self::Load
-                | Self::Queue(_)
-                | Self::Key(_)
-                | Self::Client
-                | Self::Figure
-        )
+    /// Whether it stands for a replica's version of an item.
+    pub fn is_value(self) -> bool {
+        matches!(self, Self::Version | Self::Tombstone | Self::Missing)
     }
 }
 
@@ -90,6 +84,8 @@ pub struct Row {
     pub texts: [String; 2],
     /// The filled share of a bar below the text.
     pub bar: Option<f64>,
+    /// Whether it is the only value in its box. It is large then, and needs no frame.
+    pub is_alone: bool,
 }
 
 impl Row {
@@ -99,7 +95,7 @@ impl Row {
     }
 
     fn of(kind: Kind, tone: Tone, tag: String, texts: [String; 2]) -> Self {
-        Self { kind, tone, tag, texts, bar: None }
+        Self { kind, tone, tag, texts, bar: None, is_alone: false }
     }
 }
 

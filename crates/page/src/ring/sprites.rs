@@ -9,8 +9,8 @@ use super::layout::Layout;
 use super::shapes::Shape;
 use crate::drawing::clients::Clients;
 use crate::drawing::geometry::{FlightPath, Point, Rect};
-use crate::drawing::labels::Placer;
-use crate::drawing::picture::{Ink, width_of};
+use crate::drawing::labels::{Placer, Weight, text_width};
+use crate::drawing::picture::Ink;
 use crate::drawing::seats::Seats;
 use crate::session::PageSession;
 use crate::session::motion::Motion;
@@ -28,9 +28,15 @@ const MOST_IN_FOCUS: usize = 24;
 const MOST_OTHERS: usize = 5;
 /// Length of the tail behind a message, as a share of its path.
 const TAIL: f64 = 0.12;
-/// The height of a label, and half the size of the shape in it.
-pub const PILL: f64 = 19.0;
-pub const ICON: f64 = 3.6;
+/// The height of a label, and the size of its text.
+pub const PILL: f64 = 21.0;
+pub const LABEL_FONT: f64 = 13.0;
+/// The room of the cross before the label of a lost message, and half the size of that cross.
+const CROSS_ROOM: f64 = 16.0;
+pub const CROSS: f64 = 7.0;
+/// The width of a trail at its message.
+const TRAIL: f64 = 5.0;
+pub const TRAIL_OPACITY: f64 = 0.55;
 
 /// State of a frame other than its messages.
 #[derive(Clone, Copy)]
@@ -67,7 +73,7 @@ pub struct Sprite {
     pub shape: Shape,
     pub kind: MessageKind,
     pub label: Option<String>,
-    /// That of its value, or else of its sender.
+    /// That of its value, if it has one.
     pub ink: Ink,
     /// Whether it is lost. A cross marks the point where it was lost.
     pub is_lost: bool,
@@ -152,7 +158,7 @@ impl Traffic {
             shape,
             kind: flight.kind,
             label: None,
-            ink: if shape == Shape::Cross { Ink::Bad } else { flight.from.into() },
+            ink: if shape == Shape::Cross { Ink::Bad } else { Ink::Strong },
             is_lost,
             is_delayed: self.is_game && motion.is_rescheduled(),
             is_strong: self.is_game
@@ -163,26 +169,6 @@ impl Traffic {
 }
 
 impl Sprite {
-    /// A message with its label, for the legend.
-    pub(super) fn sample(kind: MessageKind, shape: Shape) -> Self {
-        let [start, end] = [0.0, 1_000.0].map(|x| Point::new(x, 0.0));
-        let plain = Self {
-            message: MessageId(0),
-            path: FlightPath { start, control: start.toward(end, 0.5), end },
-            share: 0.5,
-            rect: Rect::at(start),
-            shape,
-            kind,
-            label: None,
-            ink: Ink::Plain,
-            is_lost: false,
-            is_delayed: false,
-            is_strong: true,
-            is_selected: false,
-        };
-        plain.labelled(None)
-    }
-
     /// Half the size of its shape, among `count` messages.
     pub fn size(&self, count: usize) -> f64 {
         if self.is_strong {
@@ -197,15 +183,36 @@ impl Sprite {
         self.path.at((self.share - TAIL).max(0.0))
     }
 
-    /// Whether it is drawn as an outline, as a response is.
+    /// The two edges of the trail behind it, which meet at its sender.
+    pub fn trail(&self) -> [FlightPath; 2] {
+        let (passed, along) = (self.path.until(self.share), self.path.direction(self.share));
+        let across = Point::new(along.y, -along.x);
+        [TRAIL / 2.0, -TRAIL / 2.0].map(|side| FlightPath {
+            control: passed.control.plus(across, side / 3.0),
+            end: passed.end.plus(across, side),
+            ..passed
+        })
+    }
+
+    /// Whether its way and its trail are drawn.
+    pub fn has_trail(&self) -> bool {
+        self.is_strong || self.label.is_some()
+    }
+
+    /// Whether its shape is drawn as an outline, as that of a response is.
     pub fn is_hollow(&self) -> bool {
         self.kind.is_reply() || self.shape == Shape::Cross
     }
 
-    /// The centres of the shape and of the text in its label.
-    pub fn label_points(&self) -> [Point; 2] {
-        let Rect { centre, size: [width, _] } = self.rect;
-        [PILL / 2.0 - width / 2.0, 5.5].map(|x| Point::new(centre.x + x, centre.y))
+    /// The centre of the cross in its label, if it is lost or refused.
+    pub fn cross(&self) -> Option<Point> {
+        let [from, _] = self.rect.corners();
+        (self.shape == Shape::Cross).then(|| Point::new(from.x + PILL / 2.0, self.rect.centre.y))
+    }
+
+    /// The centre of the text in its label.
+    pub fn text_centre(&self) -> Point {
+        self.rect.centre.plus(Point::new(CROSS_ROOM / 2.0, 0.0), self.cross().map_or(0.0, |_| 1.0))
     }
 
     /// The shares of its path between which its label travels, clear of the sender and the receiver.
@@ -227,11 +234,10 @@ impl Sprite {
             (_, MessageKind::StraysOffer | MessageKind::StraysAnswer) => text!("old copies"),
             (_, kind) => message_name(kind),
         };
-        // The colours of nodes look too much like those for new, stale and failed.
         let (label, ink) = match cargo {
             _ if self.shape == Shape::Cross => (word.to_owned(), Ink::Bad),
             None => (word.to_owned(), Ink::Plain),
-            Some(Cargo::Items(names)) => (names.clone(), self.ink),
+            Some(Cargo::Items(names)) => (names.clone(), Ink::Strong),
             Some(Cargo::Value(value, tone)) => (
                 if self.shape.has_word() { format!("{word} {value}") } else { value.clone() },
                 if *tone == Tone::Plain { Ink::Strong } else { (*tone).into() },
@@ -241,7 +247,9 @@ impl Sprite {
             true => (text!("{label}, delayed", label), Ink::Accent),
             false => (label, ink),
         };
-        self.rect.size = [width_of(&label, Ink::Strong) + PILL + 3.0, PILL];
+        let margins = if self.shape == Shape::Cross { CROSS_ROOM + 8.0 } else { 16.0 };
+        self.rect.size =
+            [(text_width(&label, LABEL_FONT, Weight::Bold) + margins).max(PILL + 4.0), PILL];
         let [first, last] = self.stretch();
         self.share = first + (last - first) * self.share;
         self.rect.centre = self.path.at(self.share);

@@ -17,8 +17,8 @@ use ringscope_engine::base::NodeId;
 use ringscope_engine::ring::{Positions, Ring, Token, Vnode};
 
 /// The width of the band, and the distance of the keys from its inner edge.
-const BAND: f64 = 13.0;
-const RIM: f64 = 13.0;
+const BAND: f64 = 6.0;
+const RIM: f64 = 16.0;
 /// The radius of a node's disc, and the height of a token's label.
 const DISC: f64 = 9.5;
 const LABEL: f64 = 26.0;
@@ -155,7 +155,7 @@ impl Circle<'_> {
             let circle = Element::circle(CENTRE, self.radius - BAND / 2.0).set("fill", "none");
             self.add(circle.stroke("line", BAND));
         }
-        let mut band = Element::new("g").set("opacity", ".3");
+        let mut band = Element::new("g").set("opacity", ".45");
         for (at, Vnode { node, .. }) in
             ring.vnodes().iter().enumerate().filter(|_| content.is_coloured)
         {
@@ -192,16 +192,16 @@ impl Circle<'_> {
         let (node, turn) = (vnode.node, vnode.token.turn());
         let is_up = !content.down.contains(&node) && !content.gone.contains(vnode);
         let own = if is_up { colour(node) } else { "edge".into() };
-        let mut tick = String::new();
-        push_tick(&mut tick, turn, self.radius - BAND - 4.0, self.radius + 3.0);
-        self.add(Element::line(&tick, &own, 3.0).rounded());
+        let mark = Element::circle(at_turn(turn, self.radius - BAND / 2.0), 4.2);
+        self.add(mark.fill("surface").stroke(&own, 2.4));
         let size = [content.label_width(vnode), LABEL];
         let Some(rect) = self.place(turn, self.radius + 9.0, 1.0, size) else { return };
-        let foot = at_turn(turn, self.radius);
+        let foot = at_turn(turn, self.radius + 2.0);
         let stem = format!("M{foot}L{}", Rect::at(foot).within(rect.grown(-6.0)).centre);
         self.add(Element::line(&stem, &own, 1.4));
-        let outline = if content.newcomer == Some(node) { 2.4 } else { 1.2 };
-        let card = Element::rect(rect.corners(), 7.0).fill("surface").stroke(&own, outline);
+        let outline = if content.newcomer == Some(node) { 2.4 } else { 1.0 };
+        let card =
+            Element::rect(rect.corners(), LABEL / 2.0).fill("surface").stroke("edge", outline);
         self.add(card.dashed(!is_up));
         let ([name, position, zone], y) = (content.label(vnode), rect.centre.y);
         let (mut left, width) = (rect.corners()[0].x + 4.0, badge_width(&name, DISC));

@@ -61,12 +61,13 @@ const SETTINGS: [Setting; 9] = [
 const USUAL: usize = 6;
 
 /// Draws the form. `shows_all`: whether all settings are shown. `action`: the button that starts
-/// the comparison, or its progress.
+/// the comparison, or its progress. `problem` stands right below it.
 pub fn form(
     draft: &UseStateHandle<Draft>,
     shows_all: &UseStateHandle<bool>,
     runs: &Runs,
     action: Html,
+    problem: Html,
 ) -> Html {
     let on_lines = edit(draft, |draft, event| draft.lines = typed_value(&event));
     let add = edit(draft, |draft, _| draft.columns.extend(draft.columns.last().cloned()));
@@ -79,6 +80,7 @@ pub fn form(
                 { preset("compare-faults", text!("Faults"), &FAULTS, draft) }
                 { action }
             </div>
+            { problem }
             <div class="sideways" tabindex="0" role="group" aria-label={text!("Configurations")}>
                 <table class="settings-table">
                     <thead><tr>

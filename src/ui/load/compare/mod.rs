@@ -93,8 +93,7 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
                        cluster does not change.") }
                 </p>
                 <side_by_side::Opener draft={draft.clone()} {sides} />
-                { form::form(&draft, &shows_all, &runs, action) }
-                { problem("compare-problem", error) }
+                { form::form(&draft, &shows_all, &runs, action, problem("compare-problem", error)) }
             </form>
             if let ComparisonRun::Done(finished) = &*state {
                 <results::Results finished={Rc::clone(finished)}

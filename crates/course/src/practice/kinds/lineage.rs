@@ -167,7 +167,7 @@ impl Lineage {
     /// Draws the arrows of the graph of versions, and returns the areas of its cards.
     pub fn graph(&self, sheet: &mut Sheet) -> Vec<Area> {
         let parents = self.versions.iter().map(|it| it.parents.clone()).collect();
-        Graph { parents, card: [150.0, 38.0], gaps: [20.0, 48.0] }.draw(sheet)
+        Graph { parents, card: [150.0, 44.0], gaps: [16.0, 80.0] }.draw(sheet)
     }
 
     /// Returns the commands that make these writes. Empty if a version between them is not given.

@@ -1,5 +1,6 @@
 //! The band of the ring: token ranges and tokens, the search for replicas, and ranges that change owner.
 
+use std::f64::consts::TAU;
 use std::sync::Arc;
 
 use super::colour;
@@ -21,6 +22,10 @@ use ringscope_engine::ring::{ChangeStage, PreferenceLists, Ring, Token, Verdict}
 /// Number of vnodes up to which each one is drawn. With more, arcs would be thinner than a pixel, so the
 /// band shows the owners at as many positions.
 const DRAWN_VNODES: usize = 1_500;
+/// The least length of the band for each token that is drawn as a circle. More tokens are gaps in the band.
+const ROOM_OF_CIRCLE: f64 = 26.0;
+/// How far the pointer may be from the middle of the band.
+const REACH: f64 = 7.0;
 /// The lines of each texture, in a tile of 12 units.
 const LINES: [&str; TEXTURES] = [
     "",
@@ -33,13 +38,14 @@ const LINES: [&str; TEXTURES] = [
     "M0 8L3 4L9 8L12 4",
 ];
 
-/// The pale band, with its tokens.
+/// The pale band.
 #[derive(Clone, PartialEq)]
 pub struct Ground {
     band: Band,
     has_ranges: bool,
     has_handles: bool,
     stands: Vec<(NodeId, f64)>,
+    down: Vec<NodeId>,
     lists: Arc<PreferenceLists>,
 }
 
@@ -47,6 +53,7 @@ impl Ground {
     pub fn of(scene: &Scene, layout: &Layout) -> Option<Self> {
         (!layout.is_stage).then(|| Self {
             stands: layout.stands.clone(),
+            down: scene.nodes.iter().filter(|it| !it.up).map(|it| it.node).collect(),
             lists: Arc::clone(&scene.lists),
             band: layout.band,
             has_ranges: scene.has_ranges(),
@@ -74,10 +81,6 @@ impl Ground {
             let reach = reach(ring);
             push_sector(&mut handles, turn - reach, turn + reach, band.inner() - 3.0, band.0 + 3.0);
         }
-        let has_tick = |at: &usize| {
-            spans.len() <= DRAWN_TOKENS && !is_leftover(ring, *at) && !self.is_of_setup(*at)
-        };
-        let tokens: Vec<Span> = (0..spans.len()).filter(has_tick).map(|at| spans[at]).collect();
         let patterns = (0..TEXTURES).map(pattern).fold(Element::new("defs"), Element::child);
         let mut marks = String::new();
         for mark in ring.positions().into_iter().flat_map(scale) {
@@ -85,10 +88,58 @@ impl Ground {
         }
         let all =
             if marks.is_empty() { all } else { all.child(Element::line(&marks, "edge", 1.0)) };
+        let reach = Element::circle(CENTRE, band.middle()).class("band-reach").set("fill", "none");
         all.child(patterns.class("textures"))
-            .child(arcs("band", &spans, band).set("opacity", "var(--arc)"))
-            .child(ticks(&tokens, band))
+            .child(reach.length("stroke-width", 2.0 * REACH))
+            .child(self.arcs("band", &spans).set("opacity", "var(--arc)"))
             .child(Element::new("path").class("handles").set("d", &handles))
+    }
+
+    /// The spans of a node that is down are grey and dotted.
+    fn arcs(&self, class: &str, spans: &[Span]) -> Element {
+        let (band, is_down) = (self.band, |node: &NodeId| self.down.contains(node));
+        let paths = by_node(spans, &|path, it| match is_down(&it.node) {
+            true => *path += &arc(it.from, it.to, band.middle()),
+            false => push_sector(path, it.from, it.to, band.inner(), band.0),
+        });
+        paths.iter().fold(Element::group(class), |group, (node, path)| {
+            if is_down(node) {
+                let dots = Element::line(path, "edge", band.0 - band.inner());
+                return group.child(dots.set("stroke-dasharray", "2 4"));
+            }
+            let lines = texture(Element::new("path").set("d", path), *node);
+            group.child(Element::area(path, &colour(*node))).child(lines)
+        })
+    }
+
+    /// The token at the end of each range.
+    fn tokens(&self) -> Element {
+        let (ring, band, all) = (self.lists.ring(), self.band, Element::group("ring-tokens"));
+        let count = ring.vnodes().len();
+        if !self.has_ranges || count > DRAWN_TOKENS {
+            return all;
+        }
+        let drawn = (0..count).filter(|at| !is_leftover(ring, *at) && !self.is_of_setup(*at));
+        let spans = Vec::from_iter(drawn.map(|at| Span::of(ring, at, ring.vnodes()[at].node)));
+        let room = TAU * band.0 / spans.len() as f64;
+        if room < ROOM_OF_CIRCLE {
+            let mut gaps = String::new();
+            spans
+                .iter()
+                .for_each(|it| push_tick(&mut gaps, it.to, band.inner() - 0.5, band.0 + 0.5));
+            return all.child(Element::line(&gaps, "surface", (room / 8.0).clamp(0.5, 1.8)));
+        }
+        let paths = by_node(&spans, &|path, it| {
+            *path += &format!(
+                "M{}m-4.4 0a4.4 4.4 0 0 0 8.8 0a4.4 4.4 0 0 0 -8.8 0",
+                at_turn(it.to, band.middle())
+            );
+        });
+        let circles = paths.iter().map(|(node, path)| {
+            let own = if self.down.contains(node) { "edge" } else { &colour(*node) };
+            Element::area(path, "surface").stroke(own, 2.6)
+        });
+        circles.fold(all, Element::child)
     }
 }
 
@@ -115,23 +166,6 @@ fn by_node(spans: &[Span], push: &dyn Fn(&mut String, &Span)) -> Vec<(NodeId, St
     paths
 }
 
-fn arcs(class: &str, spans: &[Span], band: Band) -> Element {
-    let paths = by_node(spans, &|path, it| push_sector(path, it.from, it.to, band.inner(), band.0));
-    paths.iter().fold(Element::group(class), |group, (node, path)| {
-        let lines = texture(Element::new("path").set("d", path), *node);
-        group.child(Element::area(path, &colour(*node))).child(lines)
-    })
-}
-
-/// The token at the end of each span. The more there are, the finer they are.
-fn ticks(spans: &[Span], band: Band) -> Element {
-    let width = (band.0 / 2.0 / spans.len() as f64).clamp(0.7, 3.0);
-    let [inner, outer] = [band.inner() - width - 1.0, band.0 + width + 1.0];
-    let paths = by_node(spans, &|path, it| push_tick(path, it.to, inner, outer));
-    let lines = paths.iter().map(|(node, path)| Element::line(path, &colour(*node), width));
-    lines.fold(Element::group("ring-tokens").rounded(), Element::child)
-}
-
 fn pattern(texture: usize) -> Element {
     let tile = Element::new("pattern").set("id", &format!("rs-look-{texture}"));
     let tile = tile.set("patternUnits", "userSpaceOnUse").set("viewBox", "0 0 12 12");
@@ -146,13 +180,17 @@ pub(super) fn texture(shape: Element, node: NodeId) -> Element {
 
 /// Everything on the band that changes more often than the topology.
 pub(super) fn marks(scene: &Scene, layout: &Layout, highlight: &Highlight) -> Element {
+    let Some(ground) = Ground::of(scene, layout) else { return Element::new("g") };
     let band = layout.band;
     let joined = scene.newcomer.map(|node| Span::of_replica(&scene.lists, node, 1));
     let new = joined.or(scene.balanced.map(|it| vec![it])).filter(|_| highlight.words.is_empty());
     let mut all =
-        Element::new("g").child(arcs("lit-arc", new.as_ref().unwrap_or(&highlight.arcs), band));
+        Element::new("g").child(ground.arcs("lit-arc", new.as_ref().unwrap_or(&highlight.arcs)));
+    let focus = scene.focus.as_ref();
     all.children
-        .extend(scene.focus.as_ref().map(|focus| search(focus, scene.lists.ring(), layout)));
+        .extend(focus.map(|it| ground.arcs("ranges", &ranges_of_replicas(it, scene.lists.ring()))));
+    all.children.push(ground.tokens());
+    all.children.extend(focus.and_then(|it| search(it, layout)));
     all.children.extend(scene.moving().map(|moving| handover(moving, band)));
     if let Some(it) =
         highlight.node.and_then(|node| layout.node(node)).filter(|it| it.stem.is_none())
@@ -171,8 +209,8 @@ pub(super) fn marks(scene: &Scene, layout: &Layout, highlight: &Highlight) -> El
     all
 }
 
-/// The ranges of an item's replicas in full colour, and an arrow from the item past their tokens.
-fn search(focus: &Focus, ring: &Ring, layout: &Layout) -> Element {
+/// The ranges whose tokens make their nodes the replicas of an item.
+fn ranges_of_replicas(focus: &Focus, ring: &Ring) -> Vec<Span> {
     let owners = focus.walk.iter().filter(|it| matches!(it.verdict, Verdict::Owner { .. }));
     let count = ring.vnodes().len();
     let spans = owners.flat_map(|it| {
@@ -181,9 +219,13 @@ fn search(focus: &Focus, ring: &Ring, layout: &Layout) -> Element {
         let pieces = before.take_while(|at| is_leftover(ring, *at)).chain([last]);
         pieces.map(|at| Span::of(ring, at, it.vnode.node))
     });
+    spans.collect()
+}
+
+/// An arrow from an item past the tokens of its replicas, if these have their numbers.
+fn search(focus: &Focus, layout: &Layout) -> Option<Element> {
     let (band, start) = (layout.band, layout.turn_of_item(focus.key.position));
-    let mut all = Element::group("walk").child(arcs("ranges", &spans.collect::<Vec<_>>(), band));
-    let Some(end) = layout.ranks.last().map(|last| last.turn) else { return all };
+    let (end, mut all) = (layout.ranks.last()?.turn, Element::group("walk"));
     let [inner, outer] = [-3.5, 3.5].map(|side| at_turn(end - 1.0 / band.rim(), band.rim() + side));
     let arrow =
         format!("{}M{inner}L{}L{outer}", arc(start, end, band.rim()), at_turn(end, band.rim()));
@@ -199,7 +241,7 @@ fn search(focus: &Focus, ring: &Ring, layout: &Layout) -> Element {
         let stroke = Element::new("path").set("d", &format!("M{at}m-2.5 2.5l5 -5"));
         all.children.push(skip.child(Element::circle(at, 3.8)).child(stroke));
     }
-    all
+    Some(all)
 }
 
 /// A strip outside the band has the colour of the new replica, and fills as the items arrive.

@@ -1,17 +1,16 @@
-//! The boxes of nodes and the labels of clients, with their rows.
+//! The boxes of nodes with their stems, and the labels of clients.
 
 use super::band::texture;
-use super::{colour, queues};
+use super::colour;
+use super::rows::RowLook;
 use crate::drawing::element::Element;
 use crate::drawing::geometry::{CENTRE, Point, Rect, at_turn, turn_of};
 use crate::drawing::paths::{arc, push_tick, translate};
-use crate::drawing::picture::{Anchor, Ink, band};
-use crate::drawing::{palette, svg};
-use crate::ring::boxes::{DISC, Form, Label, NodeBox, PADDING, ROW_GAP};
+use crate::drawing::picture::{Anchor, Area, band};
+use crate::drawing::svg;
+use crate::ring::boxes::{DISC, Form, Label, NodeBox, PADDING, ROW_GAP, State};
 use crate::ring::layout::Layout;
 use crate::ring::marks::{Mark, icon};
-use crate::ring::rows::{Kind, Row};
-use crate::story::{Tone, tone_class};
 use crate::text;
 use ringscope_engine::sim::NodeRole;
 
@@ -19,14 +18,14 @@ use ringscope_engine::sim::NodeRole;
 const MEAN: f64 = 10.0;
 /// The distance from the band at which a stem follows it.
 const LANE: f64 = 3.5;
+const CORNER: f64 = 11.0;
 
 /// The lines from boxes to their tokens. In a crowd, the bars of the load as well.
 pub(super) fn stems(layout: &Layout) -> Element {
     let (mut all, base) = (Element::group("stems").rounded(), layout.orbit() + 2.0);
     let mut bars = String::new();
     for it in &layout.nodes {
-        let stem =
-            it.stem.map(|foot| Element::line(&stem(it, foot, layout), &colour(it.node), 2.0));
+        let stem = it.stem.map(|foot| Element::line(&stem(it, foot, layout), &own_colour(it), 1.8));
         all.children.extend(stem);
         if let Some(share) = it.load.filter(|_| it.form.is_none()) {
             push_tick(&mut bars, it.turn, base, base + 2.0 * MEAN * share);
@@ -69,33 +68,46 @@ fn stem(it: &NodeBox, foot: Point, layout: &Layout) -> String {
 pub fn node(it: &NodeBox) -> Element {
     let Point { x, y } = it.rect.centre;
     let rect = Rect { centre: Point::new(0.0, 0.0), ..it.rect };
-    let own = if it.is_up { colour(it.node) } else { "edge".to_owned() };
     let mut all = Element::group("node-box").set("transform", &translate(x, y));
-    all.children.push(button(it, rect, &own));
-    all.children.extend(it.form.map(|form| contents(it, form, rect.corners(), &own)));
+    all.children.push(button(it, rect));
+    all.children.extend(it.form.map(|form| contents(it, form, rect.corners())));
     all
 }
 
-fn contents(it: &NodeBox, form: Form, [from, to]: [Point; 2], own: &str) -> Element {
+/// The colour of a node's letter, stem and tokens.
+fn own_colour(it: &NodeBox) -> String {
+    if it.is_up { colour(it.node) } else { "edge".to_owned() }
+}
+
+fn contents(it: &NodeBox, form: Form, [from, to]: Area) -> Element {
     let mut all = Element::new("g").set("aria-hidden", "true");
     let (left, y) = (from.x + PADDING, from.y + DISC);
-    let right = left + it.name_width();
-    let position = svg::text(Point::new(right - 1.0, y), &it.position, Anchor::End, "text", true);
-    all.children.extend((!it.position.is_empty()).then_some(position));
-    let start = if form != Form::Least {
-        let ink = if it.is_up && !it.is_overloaded { "muted" } else { "bad" };
-        let at = Point::new(right + PADDING, y);
-        let role = svg::text(at, &it.role, Anchor::Start, ink, false).class("role");
-        all.children.extend((!it.role.is_empty()).then_some(role));
-        Point::new(left, y + DISC - PADDING + ROW_GAP)
-    } else {
-        Point::new(right + PADDING, from.y + PADDING)
-    };
-    all.children.push(rows(&it.rows, form, start, to.x - PADDING, own));
-    all
+    let beside = left + it.name_width() + PADDING;
+    if !it.position.is_empty() {
+        let end = Point::new(beside - PADDING - 1.0, y);
+        all.children.push(svg::text(end, &it.position, Anchor::End, "text", true));
+    }
+    let (head, others) = it.head_and_rows(form);
+    let look = RowLook { form, is_grey: !it.is_up };
+    if form == Form::Least {
+        let height: f64 = others.iter().map(|row| row.height(form) + ROW_GAP).sum();
+        return all.child(look.rows(
+            others,
+            Point::new(beside, (ROW_GAP - height) / 2.0),
+            to.x - PADDING,
+        ));
+    }
+    if let Some(head) = head {
+        let width: f64 = head.widths(form).iter().sum();
+        all.children.push(look.row(head, band(beside, beside + width, y, head.height(form))));
+    } else if !it.role.is_empty() {
+        let role = svg::text(Point::new(beside, y), &it.role, Anchor::Start, "muted", false);
+        all.children.push(role.class("role"));
+    }
+    all.child(look.rows(others, Point::new(left, y + DISC - PADDING + ROW_GAP), to.x - PADDING))
 }
 
-fn button(it: &NodeBox, rect: Rect, own: &str) -> Element {
+fn button(it: &NodeBox, rect: Rect) -> Element {
     let classes = [
         ("node", true),
         (" node-down", !it.is_up),
@@ -105,129 +117,61 @@ fn button(it: &NodeBox, rect: Rect, own: &str) -> Element {
     ];
     let class: String =
         classes.into_iter().filter_map(|(class, has)| has.then_some(class)).collect();
-    let ([from, to], corner) = (rect.corners(), if it.form.is_some() { 8.0 } else { DISC });
-    let is_dashed = !it.is_up || matches!(it.standing, NodeRole::Joining | NodeRole::Leaving);
-    let has_name = it.form.is_some() || rect.size[0] >= it.badge_width() - 4.0;
-    let fill = match it.is_up {
-        true if has_name => "surface",
-        true => own,
-        false => "surface-2",
-    };
-    let rim = Element::rect([from, to], corner).class("node-rim").fill(fill).dashed(is_dashed);
+    let is_low = rect.size[1] <= 2.0 * DISC;
+    let ([from, to], corner) = (rect.corners(), if is_low { DISC } else { CORNER });
     let halo = Element::rect(rect.grown(3.0).corners(), corner + 3.0).class("node-halo");
     let mut all = Element::group(&class)
         .set("data-node", &it.node.0.to_string())
         .title(&it.description)
         .child(halo.set("fill", "none"))
-        .child(match it.is_overloaded {
-            true => rim.stroke("bad", 2.6),
-            false => rim.stroke(own, if it.is_replica { 2.0 } else { 1.2 }),
-        });
+        .child(rim(it, Element::rect([from, to], corner)));
     let name = |at, colour: &str| svg::text(at, &it.name, Anchor::Middle, colour, true);
     if it.form.is_none() {
-        all.children
-            .extend(has_name.then(|| name(rect.centre, if it.is_up { own } else { "muted" })));
+        let colour = if it.is_up { "on-fill" } else { "muted" };
+        let has_name = rect.size[0] >= it.badge_width() - 4.0;
+        all.children.extend(has_name.then(|| name(rect.centre, colour)));
         return all;
     }
     let (left, y) = (from.x + PADDING, from.y + DISC);
     let (right, radius) = (left + it.badge_width(), DISC - PADDING);
     let disc = Element::rect(band(left, right, y, 2.0 * radius), radius);
-    let ink = format!("ink-{}", palette::colour(it.node));
-    let [fill, ink] = match (it.is_up, it.is_replica) {
-        (false, _) => ["muted", "surface"],
-        (true, true) => [own, &ink],
-        (true, false) => ["surface", own],
-    };
-    let swatch = Element::rect(band(from.x, right + PADDING / 2.0, y, 2.0 * DISC), corner);
-    all.children.extend([swatch.clone().class("textures").fill(own), texture(swatch, it.node)]);
-    all.children.extend([disc.fill(fill), name(Point::new(left.midpoint(right), y), ink)]);
+    let own = if it.is_up { colour(it.node) } else { "muted".to_owned() };
+    let swatch =
+        Element::rect(band(from.x + 1.0, right + PADDING - 1.0, y, 2.0 * DISC - 2.0), DISC - 1.0);
+    all.children.extend([swatch.clone().class("textures").fill(&own), texture(swatch, it.node)]);
+    all.children.extend([disc.fill(&own), name(Point::new(left.midpoint(right), y), "on-fill")]);
     all.children.extend(it.vote.map(|mark| vote(mark, Point::new(to.x - 2.0, from.y + 1.0))));
     all
+}
+
+/// Gives the outline of a box the colour of its state. Dashes and widths say the same without colours.
+fn rim(it: &NodeBox, outline: Element) -> Element {
+    let (fill, stroke, width) = match it.state() {
+        State::Down => ("surface-2", "edge", 1.3),
+        State::Overloaded => ("bad-soft", "bad", 2.6),
+        State::Stale => ("warn-soft", "amber", 1.8),
+        State::Newest => ("good-soft", "good", 1.6),
+        State::Plain => ("surface", "edge", 1.0),
+    };
+    // A disc in a crowd is its node's letter.
+    let fill = if it.form.is_none() && it.is_up { &colour(it.node) } else { fill };
+    let rim = outline.class("node-rim").fill(fill).stroke(stroke, width);
+    match it.state() {
+        State::Stale => rim.set("stroke-dasharray", "7 3"),
+        state => rim.dashed(
+            state == State::Down || matches!(it.standing, NodeRole::Joining | NodeRole::Leaving),
+        ),
+    }
 }
 
 pub(super) fn vote(mark: Mark, at: Point) -> Element {
     Element::group(&format!("vote {}", mark.class()))
         .title(mark.words())
-        .child(Element::circle(at, 7.5).fill(&mark.ink().variables()[0]).stroke("surface", 1.0))
-        .child(icon(mark.strokes(), at, 4.0, "surface"))
+        .child(Element::circle(at, 8.5).fill(&mark.ink().variables()[0]).stroke("surface", 1.5))
+        .child(icon(mark.strokes(), at, 4.4, "on-fill"))
 }
 
 pub(super) fn label(label: &Label) -> Element {
     let [from, to] = label.rect.corners();
-    rows(&label.rows, Form::Full, from, to.x, "text")
-}
-
-/// Rows from a corner down, and up to a right edge. `own` is the colour of their bars.
-fn rows(rows: &[Row], form: Form, mut corner: Point, right: f64, own: &str) -> Element {
-    let elements = rows.iter().map(|it| {
-        let area = [corner, Point::new(right, corner.y + it.height())];
-        corner.y += it.height() + ROW_GAP;
-        row(it, form, area, own)
-    });
-    elements.fold(Element::new("g"), Element::child)
-}
-
-fn row(row: &Row, form: Form, area @ [from, to]: [Point; 2], own: &str) -> Element {
-    let mut centre = from.toward(to, 0.5);
-    if row.kind == Kind::Figure {
-        let outline = "m-10 11a10 10 0 0 1 20 0Zm10 -12a5 5 0 1 1 .01 0Z";
-        return Element::area(&format!("M{centre}{outline}"), "surface").stroke("text", 1.5);
-    }
-    match row.kind {
-        Kind::Queue(blocks) => return queues::row(&blocks, form, area),
-        Kind::Key(waiting) => return queues::key(row, waiting, area),
-        _ => {}
-    }
-    let ink = if row.kind == Kind::Client { Ink::Strong } else { row.tone.into() };
-    let ([colour, outline, tint], [icon_width, tag, words]) = (ink.variables(), row.widths(form));
-    let mut all = Element::group(&[class(row.kind), tone_class(row.tone)].join(" "));
-    if row.kind.has_frame() {
-        let frame = Element::rect(area, 4.0).fill(&tint).stroke(&outline, 1.0);
-        all.children.push(frame.dashed(row.tone == Tone::Warn));
-    }
-    if let Some(share) = row.bar {
-        centre.y -= 2.5;
-        all.children.extend([(1.0, "line"), (share, own)].map(|(share, colour)| {
-            Element::rect(band(from.x, from.toward(to, share).x, to.y - 2.0, 3.0), 1.5).fill(colour)
-        }));
-    }
-    let at = |x: f64| Point::new(centre.x - (icon_width + tag + words) / 2.0 + x, centre.y);
-    all.children.extend(row.kind.icon().map(|it| icon(it, at(5.5), 5.0, &colour)));
-    // Tag and text meet at one point, so a narrower font leaves no gap between them.
-    let (x, anchor) = match row.tag.is_empty() {
-        true => (icon_width + words / 2.0, Anchor::Middle),
-        false => {
-            let end = at(icon_width + tag - PADDING);
-            all.children.push(svg::text(
-                end,
-                &format!("{} ", row.tag(form)),
-                Anchor::End,
-                &colour,
-                false,
-            ));
-            (icon_width + tag, Anchor::Start)
-        }
-    };
-    let words = svg::text(at(x), row.text(form), anchor, &colour, row.is_bold());
-    all.child(match row.kind {
-        Kind::Tombstone => words.set("text-decoration", "line-through"),
-        _ => words,
-    })
-}
-
-fn class(kind: Kind) -> &'static str {
-    match kind {
-        Kind::Version => "value-card",
-        Kind::Tombstone => "value-card is-tombstone",
-        Kind::Missing => "value-card is-missing",
-        Kind::Note | Kind::Queue(_) | Kind::Key(_) => "row-note",
-        Kind::Votes => "row-note votes",
-        Kind::Load => "row-note load-count",
-        Kind::Client | Kind::Figure => "ring-client",
-        Kind::TimeToLive => "chip is-ttl",
-        Kind::Lock => "chip is-lock",
-        Kind::Hints => "chip is-hints",
-        Kind::Suspected => "chip is-suspected",
-        Kind::Paused | Kind::Clock | Kind::Slow | Kind::Disk => "chip",
-    }
+    RowLook { form: Form::Full, is_grey: false }.rows(&label.rows, from, to.x)
 }

@@ -6,7 +6,7 @@ use crate::drawing::element::Element;
 use crate::drawing::geometry::{Point, at_turn};
 use crate::drawing::paths::push_sector;
 use crate::drawing::picture::{Anchor, Ink};
-use crate::drawing::{palette, svg};
+use crate::drawing::svg;
 use crate::ring::items::{Dot, Items, SECTORS, State};
 use crate::ring::layout::{Band, Layout};
 use crate::ring::names::{Name, Subject};
@@ -23,6 +23,8 @@ pub struct Dots {
     pub items: Items,
     /// The parts of the ring whose items light up.
     lit: Vec<Span>,
+    /// Whether each item has the colour of its replica 1.
+    has_colours: bool,
     band: Band,
     positions: Option<Positions>,
 }
@@ -36,6 +38,7 @@ impl Dots {
             cluster,
             items,
             lit,
+            has_colours: scene.is_about_placement(),
             band,
             positions: layout.positions,
         })
@@ -60,13 +63,14 @@ impl Dots {
 
     fn dot(&self, dot: &Dot) -> Element {
         let lit = self.lit.iter().find(|span| span.contains(dot.key.position)).map(|it| it.node);
-        let radius = if self.band.0 < 100.0 { 2.2 } else { 2.8 } * lit.map_or(1.0, |_| 1.5);
+        let radius = if self.band.0 < 100.0 || !self.has_colours { 2.2 } else { 2.8 };
+        let radius = radius * lit.map_or(1.0, |_| 1.6);
         let disc =
             disc(dot.key.position, place_of(dot.key.position, self.band, self.positions), radius);
         let disc = disc.class(if lit.is_some() { "item is-lit" } else { "item" });
         let disc =
             if lit.is_some() || self.lit.is_empty() { disc } else { disc.set("opacity", ".3") };
-        let own = colour(lit.unwrap_or(dot.node));
+        let own = lit.or(self.has_colours.then_some(dot.node)).map_or("edge".to_owned(), colour);
         let state = match dot.state {
             State::Stored if dot.count > 1 => &counts::items(dot.count),
             State::Stored => text!("Click to select it"),
@@ -76,7 +80,7 @@ impl Dots {
         };
         let disc = match dot.state {
             State::Stored => disc.fill(&own),
-            State::Differs => disc.fill(&own).stroke("warn", 1.8),
+            State::Differs => disc.fill(&own).stroke("amber", 2.2),
             State::Expired | State::Deleted => disc.fill("surface").stroke("edge", 1.3),
         };
         disc.title(&format!("{}: {state}", dot.key))
@@ -127,23 +131,17 @@ pub(super) fn names(scene: &Scene, layout: &Layout) -> Element {
         }
     };
     all.children.extend(layout.ranks.iter().map(|rank| {
-        let (pill, ink) = (Element::rect(rank.rect.corners(), 7.0), palette::colour(rank.node));
+        let pill = Element::rect(rank.rect.corners(), rank.rect.size[1] / 2.0);
         Element::group("walk-owner")
             .child(pill.fill(&colour(rank.node)).stroke("surface", 1.2))
-            .child(svg::text(
-                rank.rect.centre,
-                &rank.text,
-                Anchor::Middle,
-                &format!("ink-{ink}"),
-                true,
-            ))
+            .child(svg::text(rank.rect.centre, &rank.text, Anchor::Middle, "on-fill", true))
     }));
     if let Some(Focus { key, walk, .. }) = &scene.focus {
         let fill = match (state(key.position), walk.first()) {
             (State::Deleted | State::Expired, _) => "surface",
-            (_, Some(_)) => &colour(scene.lists.at(key.position)[0]),
-            // A puzzle asks for its node.
-            (_, None) => "text",
+            // Without a search, a puzzle asks for its node.
+            (_, Some(_)) if scene.is_about_placement() => &colour(scene.lists.at(key.position)[0]),
+            _ => "text",
         };
         let pin = Element::circle(place(key.position), 4.5);
         let pin = pin.fill(fill).stroke("text", 1.5);

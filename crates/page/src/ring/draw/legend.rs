@@ -1,13 +1,12 @@
 //! The pictures of the legend. Each is drawn by the function that draws it on the ring.
 
-use super::{boxes, network};
+use super::boxes;
 use crate::drawing::element::Element;
 use crate::drawing::geometry::{CENTRE, Rect};
 use crate::ring::boxes::Label;
 use crate::ring::marks::Mark;
 use crate::ring::rows::{Kind, Row};
 use crate::ring::shapes::Shape;
-use crate::ring::sprites::Sprite;
 use crate::story::Tone;
 use crate::text;
 use ringscope_engine::protocol::MessageKind;
@@ -67,7 +66,7 @@ fn of_row((row, words): (Row, &'static str)) -> Key {
 pub fn vote(mark: Mark) -> Key {
     Key {
         element: boxes::vote(mark, CENTRE),
-        area: Rect::at(CENTRE).grown(8.0),
+        area: Rect::at(CENTRE).grown(9.0),
         words: mark.words(),
     }
 }
@@ -76,7 +75,7 @@ pub fn votes() -> Vec<Key> {
     Mark::ALL.into_iter().map(vote).collect()
 }
 
-/// The messages, with their labels. `is_elastic`: whether ownership has changed, or is changing.
+/// The shapes of messages without a label. `is_elastic`: whether ownership has changed, or is changing.
 pub fn messages(is_elastic: bool) -> Vec<Key> {
     use MessageKind::{
         Gossip, Handoff, Prepare, Promise, Read, ReadResult, Repair, Reply, Request, StreamPart,
@@ -101,11 +100,19 @@ pub fn messages(is_elastic: bool) -> Vec<Key> {
         (Topology, text!("ring update: new token assignment")),
     ];
     let kinds = usual.into_iter().chain(elastic.into_iter().filter(|_| is_elastic));
-    let refused =
-        (Sprite::sample(Write, Shape::Cross), text!("connection refused, or message lost"));
-    let key = |(sprite, words): (Sprite, &'static str)| {
-        Some(Key { element: network::label(&sprite)?, area: sprite.rect, words })
+    let key = |shape: Shape, is_hollow: bool, words| {
+        let colour = if shape == Shape::Cross { "bad" } else { "text" };
+        let outline =
+            Element::area(&shape.outline(CENTRE, 6.0), if is_hollow { "surface" } else { colour });
+        Key {
+            element: outline.stroke(colour, 2.0).rounded(),
+            area: Rect::at(CENTRE).grown(8.0),
+            words,
+        }
     };
-    let sprites = kinds.map(|(kind, words)| (Sprite::sample(kind, Shape::of_kind(kind)), words));
-    sprites.chain([refused]).filter_map(key).collect()
+    let refused = key(Shape::Cross, true, text!("connection refused, or message lost"));
+    kinds
+        .map(|(kind, words)| key(Shape::of_kind(kind), kind.is_reply(), words))
+        .chain([refused])
+        .collect()
 }

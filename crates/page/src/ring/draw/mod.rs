@@ -3,7 +3,7 @@
 //! ```text
 //!   network      its partitions and faulty links
 //!   Ground       token ranges; changes with the topology
-//!   below_nodes  the search for replicas, what lights up, the stems of boxes
+//!   below_nodes  the stems of boxes, the search for replicas, what lights up, tokens
 //!   Dots         items; change with the data
 //!   node         one for each node
 //!   texts        clients and names
@@ -17,12 +17,14 @@ mod boxes;
 mod items;
 pub mod legend;
 mod network;
+pub mod poster;
 mod queues;
+mod rows;
 
 pub use band::Ground;
 pub use boxes::node;
 pub use items::Dots;
-pub use network::{cut_preview, label, messages, network, way};
+pub use network::{cut_preview, label, messages, network};
 
 use super::layout::Layout;
 use super::scene::Scene;
@@ -42,8 +44,7 @@ fn colour(node: NodeId) -> String {
 }
 
 pub fn below_nodes(scene: &Scene, layout: &Layout, highlight: &Highlight) -> Element {
-    let all = Element::new("g").child(boxes::stems(layout));
-    if layout.is_stage { all } else { all.child(band::marks(scene, layout, highlight)) }
+    Element::new("g").child(boxes::stems(layout)).child(band::marks(scene, layout, highlight))
 }
 
 /// Screen readers get these facts from the nodes and the status.
@@ -104,7 +105,9 @@ impl Query for File<'_> {
 /// Removes what only the page needs.
 fn keep_looks(element: &mut Element, has_patterns: bool) {
     let is_hidden = |(name, value): &(&str, String)| {
-        *name == "class" && (value == "handles" || value == "textures" && !has_patterns)
+        *name == "class"
+            && (["handles", "band-reach"].contains(&&**value)
+                || value == "textures" && !has_patterns)
     };
     element.children.retain(|child| !child.attributes.iter().any(is_hidden));
     element.attributes.retain(|(name, _)| *name != "class" && !name.starts_with("data-"));

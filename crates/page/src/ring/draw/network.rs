@@ -1,15 +1,16 @@
 //! The network: its partitions and faulty links, the ways of items that move, and messages.
 
-use super::colour;
 use crate::cluster::faults::split_words;
 use crate::drawing::element::Element;
 use crate::drawing::geometry::{FlightPath, Point, at_turn};
+use crate::drawing::labels::Weight;
 use crate::drawing::picture::Anchor;
+use crate::drawing::strokes::Dash;
 use crate::drawing::svg;
 use crate::ring::layout::Layout;
 use crate::ring::scene::Scene;
-use crate::ring::sprites::{ICON, PILL, Sprite};
-use ringscope_engine::base::NodeId;
+use crate::ring::sprites::{CROSS, LABEL_FONT, PILL, Sprite, TRAIL_OPACITY};
+use ringscope_engine::base::{NodeId, hundredths};
 use ringscope_engine::protocol::Address;
 use ringscope_engine::sim::Split;
 
@@ -46,9 +47,10 @@ pub fn network(scene: &Scene, layout: &Layout) -> Element {
     for it in scene.moving().iter().flat_map(|moving| &moving.stretches) {
         if it.items[1] < it.items[0] && swaps.len() < MOST_WAYS && !swaps.contains(&it.swap) {
             swaps.push(it.swap);
-            all.children.extend(between(it.swap.leaves, it.swap.joins).map(|path| {
-                Element::line(&curve(path), &colour(it.swap.leaves), 6.0).set("opacity", ".2")
-            }));
+            all.children.extend(
+                between(it.swap.leaves, it.swap.joins)
+                    .map(|path| Element::line(&curve(path), "edge", 6.0).set("opacity", ".2")),
+            );
         }
     }
     all
@@ -59,7 +61,7 @@ fn partition(split: &Split, layout: &Layout) -> Element {
     let mut all = Element::group("cut").title(&split_words(split, layout.seats));
     let inner = |turn: f64| at_turn(turn, layout.band.0 * 0.4);
     let outer = |turn: f64| layout.room.edge(at_turn(turn, 10_000.0));
-    for (nodes, colour) in [(&split.from, "warn"), (&split.nodes, "bad")] {
+    for (nodes, colour) in [(&split.from, "muted"), (&split.nodes, "bad")] {
         let [mut area, mut border, mut crosses] = [const { String::new() }; 3];
         for [from, to] in sectors(nodes, layout) {
             let turns = (0..=48u8).map(|step| from + (to - from) * f64::from(step) / 48.0);
@@ -99,10 +101,10 @@ fn sectors(nodes: &[NodeId], layout: &Layout) -> Vec<[f64; 2]> {
 pub fn cut_preview([from, to]: [Point; 2], sides: &[Vec<NodeId>; 2], layout: &Layout) -> Element {
     let [start, end] = [-2_000.0, 2_000.0].map(|far| from.plus(to.minus(from).unit(), far));
     let mut all = Element::group("cut-preview").set("fill", "none");
-    for (nodes, colour) in sides.iter().zip(["bad", "warn"]) {
+    for (nodes, colour) in sides.iter().zip(["bad", "muted"]) {
         all.children.extend(nodes.iter().filter_map(|node| layout.node(*node)).map(|it| {
             let frame = Element::rect(it.rect.grown(3.0).corners(), 11.0);
-            frame.stroke(colour, 3.0).dashed(colour == "warn")
+            frame.stroke(colour, 3.0).dashed(colour == "muted")
         }));
     }
     all.child(Element::line(&format!("M{start}L{end}"), "bad", 1.0).dashed(true))
@@ -112,7 +114,7 @@ pub fn cut_preview([from, to]: [Point; 2], sides: &[Vec<NodeId>; 2], layout: &La
 /// The messages, as the page's canvas shows them.
 pub fn messages(sprites: &[Sprite]) -> Element {
     let mut all = Element::new("g").rounded();
-    all.children.extend(sprites.iter().filter(|it| it.is_strong || it.label.is_some()).map(way));
+    all.children.extend(sprites.iter().filter(|it| it.has_trail()).map(way));
     for it in sprites.iter().filter(|it| it.label.is_none()) {
         let (size, [colour, ..]) = (it.size(sprites.len()), it.ink.variables());
         let fill = if it.is_hollow() { "surface" } else { &colour };
@@ -123,19 +125,32 @@ pub fn messages(sprites: &[Sprite]) -> Element {
     sprites.iter().filter_map(label).fold(all, Element::child)
 }
 
-/// The path of a message as an arrow, and a line to a label that has stepped aside.
-pub fn way(it: &Sprite) -> Element {
-    let ([left, right], end) = (it.path.barbs(), it.path.end);
+/// The dotted path of a message, its trail, and a line to a label that has stepped aside.
+fn way(it: &Sprite) -> Element {
     let aside = format!("M{}L{}", it.path.at(it.share), it.rect.centre);
-    Element::line(&format!("{}M{left}L{end}L{right}{aside}", curve(it.path)), "edge", 1.2)
+    let path = Element::line(&(curve(it.path) + &aside), "edge", 1.3).dash(Dash::Dotted);
+    let [left, right] = it.trail();
+    let trail = format!("{}L{}Q{} {}Z", curve(left), right.end, right.control, right.start);
+    let trail = Element::area(&trail, &it.ink.variables()[0]);
+    Element::new("g").child(path).child(trail.set("fill-opacity", &hundredths(TRAIL_OPACITY)))
 }
 
+/// A solid pill with the words of a message. A lost one has a cross instead.
 pub fn label(it: &Sprite) -> Option<Element> {
-    let ([icon, text], [colour, ..]) = (it.label_points(), it.ink.variables());
-    let [back, front] = if it.is_hollow() { ["surface", &colour] } else { [&colour, "surface"] };
-    let label = Element::new("g")
-        .child(Element::rect(it.rect.corners(), PILL / 2.0).fill(back).stroke(&colour, 1.3))
-        .child(Element::line(&it.shape.outline(icon, ICON), front, 1.3))
-        .child(svg::text(text, it.label.as_ref()?, Anchor::Middle, front, true));
-    Some(label)
+    let [colour, ..] = it.ink.variables();
+    let [back, front] =
+        if it.cross().is_some() { ["surface", &colour] } else { [&colour, "on-fill"] };
+    let words = svg::text_in(
+        it.text_centre(),
+        it.label.as_ref()?,
+        Anchor::Middle,
+        LABEL_FONT,
+        Weight::Bold,
+    );
+    let mut label =
+        Element::new("g").child(Element::rect(it.rect.corners(), PILL / 2.0).fill(back));
+    label
+        .children
+        .extend(it.cross().map(|at| Element::line(&it.shape.outline(at, CROSS), front, 3.0)));
+    Some(label.child(words.fill(front)))
 }

@@ -49,7 +49,7 @@ pub fn draw(
     lanes.leaders(sheet, world);
     course.messages.iter().for_each(|message| lanes.message(sheet, message));
     for &Timer { node, times } in &course.timers {
-        let rest = lanes.countdown(sheet, node, times, Ink::Node(node));
+        let rest = lanes.countdown(sheet, node, times, Ink::Strong);
         let at = Point::new(lanes.x(node) - BAR - 4.0, lanes.y(times[0]) + 9.0);
         sheet.text(at, Anchor::End, text!("timer"), Ink::Plain, sheet.width);
         sheet.centred(

@@ -106,7 +106,7 @@ impl Diagram<'_> {
 
     fn lane(&mut self, lane: Lane) {
         let (x, gap) = (self.at(lane.who, self.story.began).x, self.gap());
-        let pen = Pen { opacity: 0.35, ..Pen::new(lane.who.into(), 2.0) };
+        let pen = Pen { opacity: 0.35, ..Pen::new(Ink::Plain, 1.5) };
         self.sheet.add(pen.line(&[HEAD, self.sheet.y - 16.0].map(|y| Point::new(x, y))));
         let (head, names) = (Point::new(x, 13.0), role_names(self.scene, self.story, lane));
         let Address::Node(node) = lane.who else {
@@ -144,7 +144,7 @@ impl Diagram<'_> {
     fn messages(&mut self) {
         let (mut strokes, mut tooltips) = (Strokes::default(), Element::group("timeline-arrow"));
         for arrow in &self.story.arrows {
-            let ([from, to], pen) = (self.ends(arrow), pen_of(arrow.kind, arrow.from));
+            let ([from, to], pen) = (self.ends(arrow), pen_of(arrow.kind));
             let end = match arrow.fate {
                 Fate::UnderWay => End::UnderWay,
                 Fate::Delivered if arrow.kind.is_reply() => End::Replied,
@@ -171,7 +171,7 @@ impl Diagram<'_> {
         }
         for &(time, node) in &self.story.stored {
             let at = self.at(Address::Node(node), time);
-            strokes.dot(at, 4.5, Pen::new(Ink::Node(node), 0.0));
+            strokes.dot(at, 4.5, Pen::new(Ink::Strong, 0.0));
             self.sheet.take(at, 10.0, 10.0);
             self.explain(at, 12.0, text!("Written to disk on {node}", node), time);
         }

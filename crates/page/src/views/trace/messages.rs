@@ -8,19 +8,20 @@ use crate::drawing::geometry::Point;
 use crate::drawing::picture::{End, Ink, Sheet, width_of};
 use crate::drawing::strokes::{Dash, Pen, Strokes};
 use ringscope_engine::base::VirtualTime;
-use ringscope_engine::protocol::{Address, MessageKind};
+use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::sim::{Event, EventKind, Loss};
 
 /// The share of its path at which a lost message ends.
 pub const LOST_AT: f64 = 0.55;
 
-pub fn pen_of(kind: MessageKind, sender: Address) -> Pen {
+pub fn pen_of(kind: MessageKind) -> Pen {
     let dash = match kind {
         MessageKind::Gossip | MessageKind::Repair | MessageKind::RepairAck => Dash::Dotted,
         _ if kind.is_background() => Dash::Dashed,
         _ => Dash::Solid,
     };
-    Pen { dash, ..Pen::new(sender.into(), if kind.is_background() { 1.3 } else { 1.8 }) }
+    let (ink, width) = if kind.is_background() { (Ink::Plain, 1.3) } else { (Ink::Strong, 1.5) };
+    Pen { dash, ..Pen::new(ink, width) }
 }
 
 /// The pen for the error that returns to the sender when a connection is refused.
@@ -92,8 +93,8 @@ fn arrow(
     }
     let pen = match window.looks.hovered == Some(sent.seq) || window.looks.message == Some(message)
     {
-        true => Pen { width: 3.5, ..pen_of(kind, from) },
-        false => Pen { opacity: window.alpha(sent.kind.request()), ..pen_of(kind, from) },
+        true => Pen { width: 3.5, ..pen_of(kind) },
+        false => Pen { opacity: window.alpha(sent.kind.request()), ..pen_of(kind) },
     };
     strokes.arrow([start, tip], pen, end);
     hits.add(sent.seq, start, tip, 0.0);

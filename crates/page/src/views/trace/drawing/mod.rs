@@ -157,7 +157,7 @@ fn lanes(window: &Window, strokes: &mut Strokes) {
     for (who, x) in window.lanes.all().filter(|(who, _)| window.shows(*who)) {
         let at = |y: f64| Point::new(x - window.left, y.max(top).min(bottom));
         let width = if window.looks.node.map(Address::Node) == Some(who) { 4.0 } else { 2.0 };
-        let (mut last, pen) = (at(top), Pen { opacity: 0.4, ..Pen::new(who.into(), width) });
+        let (mut last, pen) = (at(top), Pen { opacity: 0.4, ..Pen::new(Ink::Plain, width) });
         for absence in
             window.layout.lives.between(from, to).filter(|it| who == Address::Node(it.node))
         {
@@ -194,7 +194,7 @@ fn signs(window: &Window, strokes: &mut Strokes, hits: &mut Hits) {
         let pen = match window.looks.hovered == Some(event.seq) {
             true => Pen::new(Ink::Accent, 3.0),
             false => {
-                Pen { opacity: window.alpha(event.kind.request()), ..Pen::new(who.into(), 1.5) }
+                Pen { opacity: window.alpha(event.kind.request()), ..Pen::new(Ink::Strong, 1.5) }
             }
         };
         hits.add(event.seq, at, at, 3.0);

@@ -1,0 +1,41 @@
+//! The marks of the time axis, with the names that have room.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+use yew_autoprops::autoprops;
+
+use crate::base::{hundredths, tenths};
+use crate::travel::MarkKind;
+use crate::ui::driver::use_driver;
+use crate::ui::widgets::hooks::use_size;
+use ringscope_page::history::bar::{HistoryBar, Tick, TickKind};
+use ringscope_page::history::tick_names::{TickName, names};
+
+#[autoprops]
+#[component]
+pub fn Ticks(bar: &Rc<HistoryBar>) -> Html {
+    let axis = use_node_ref();
+    let [width, _] = use_size(&axis);
+    let _names = use_driver().view().scene.names.apply();
+    let name = |TickName { text, centre }| {
+        html! { <span style={format!("left:{}px", tenths(centre))}>{ text }</span> }
+    };
+    html! {
+        <div ref={axis} class="ticks" aria-hidden="true">
+            { for bar.ticks.iter().map(mark) }
+            { for names(&bar.ticks, f64::from(width)).into_iter().map(name) }
+        </div>
+    }
+}
+
+fn mark(tick: &Tick) -> Html {
+    let kind = match tick.kind {
+        TickKind::Line => "is-line",
+        TickKind::Mark(MarkKind::Named) => "is-named",
+        TickKind::Mark(MarkKind::Failure) => "is-failure",
+        TickKind::Mark(_) => "is-finding",
+    };
+    let class = classes!("tick", kind, (!tick.is_past).then_some("is-ahead"));
+    html! { <i {class} style={format!("left:{}%", hundredths(tick.share * 100.0))} /> }
+}
