@@ -226,17 +226,15 @@ impl Scene {
     /// Whether the picture is about which nodes an item belongs to. Items then have names and their
     /// nodes' colours, and the search for replicas is drawn.
     pub fn is_about_placement(&self) -> bool {
-        let is_taught = self.is_figure || self.guide.is_some();
-        let is_in_action = self.story.is_some() && self.names_replicas
-            || self.queues.is_some()
-            || self.seated().any(|it| !it.up);
+        let is_taught = (self.is_figure || self.guide.is_some()) && self.served.is_empty();
+        let has_replicas = self.names_replicas && self.focus.is_some();
         let changes =
             self.moving().is_some() || self.newcomer.is_some() || !self.vacated.is_empty();
         let is_numbered = self.lists.ring().positions().is_some();
         is_numbered
             || changes && !self.is_plain
             || self.board.is_some()
-            || is_taught && !is_in_action
+            || is_taught && !has_replicas
     }
 
     pub fn client_name(&self, client: ClientId) -> String {

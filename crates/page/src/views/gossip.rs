@@ -53,7 +53,7 @@ impl Belief {
         match self {
             Self::Up => (text!("up"), "✓", Ink::Good),
             Self::Silent => (text!("silent"), "?", Ink::Warn),
-            Self::Down => (text!("down"), "✗", Ink::Bad),
+            Self::Down => (text!("down"), "✗", Ink::Plain),
         }
     }
 }

@@ -250,7 +250,7 @@ fn hottest(sheet: &mut Sheet, session: &PageSession, balancing: Option<&Balancin
         let share = text::number(tenths(percent) + "%");
         let is_hot = balancing.is_some_and(|it| it.hot.iter().any(|hot| hot.key.is_beside(key)));
         let end = left + (sheet.width - RIGHT - left) * percent / most.max(25.0);
-        let ink = if is_hot { Ink::Bad } else { Ink::Warn };
+        let ink = if is_hot { Ink::Bad } else { Ink::Plain };
         let area = sheet.bar_row([&hottest::label(key), &share], [left, end], ink, height);
         let name = format!("{}/{}", key.table(), key.partition_text());
         sheet.spot(area, format!("{name}: {share}"), Some(key).filter(|it| !it.is_entry()));

@@ -330,7 +330,7 @@ fn comparison(sheet: &mut Sheet, copies: &Copies, names_replicas: bool) {
     let rows = [
         (text!("Consistent hashing"), copies.moved, Ink::Accent),
         (text!("Even share"), even, Ink::Plain),
-        (&modulo, copies.moved_by_modulo, Ink::Warn),
+        (&modulo, copies.moved_by_modulo, Ink::Strong),
     ];
     let rows = &rows[..if before == after { 1 } else { 3 }];
     let figure =

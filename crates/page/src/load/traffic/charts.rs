@@ -26,7 +26,7 @@ const LABEL_GAP: f64 = 4.0;
 const SCALE_STEPS: [f64; 7] = [1.0, 1.5, 2.0, 3.0, 4.0, 6.0, 8.0];
 
 const NEW: Pen = Pen::new(Ink::Accent, 1.6);
-const ATTEMPTS: Pen = Pen { dash: Dash::Dashed, ..Pen::new(Ink::Warn, 1.8) };
+const ATTEMPTS: Pen = Pen { dash: Dash::Dashed, ..Pen::new(Ink::Strong, 1.8) };
 const SUCCEEDED: Pen = Pen { opacity: 0.75, ..Pen::new(Ink::Good, 3.6) };
 const P50: Pen = Pen { dash: Dash::Dotted, ..Pen::new(Ink::Strong, 1.8) };
 const P99: Pen = Pen::new(Ink::Strong, 1.6);

@@ -54,7 +54,7 @@ fn block(waiting: Option<Waiting>, at: Point, colour: &str) -> Element {
     match waiting {
         Some(Waiting::FirstAttempt) => rect(0.0, 11.0).fill(colour),
         Some(Waiting::Retry) => rect(0.7, 11.0).fill("surface").stroke(colour, 1.4),
-        Some(Waiting::Abandoned) => rect(0.0, 5.0).fill(colour),
+        Some(Waiting::Abandoned) => rect(0.0, 6.0).fill("edge"),
         None => rect(0.0, 11.0).fill("line"),
     }
 }

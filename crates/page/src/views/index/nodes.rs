@@ -232,10 +232,13 @@ impl<'a> Room<'a> {
 
     fn frame(&self, sheet: &mut Sheet, node: NodeId, area: Area) {
         let (is_asked, y) = (self.index.asked.contains(&node), area[0].y.midpoint(area[1].y));
-        let (is_up, [own, ..]) = (self.index.world.is_up(node), Ink::Node(node).variables());
+        let is_up = self.index.world.is_up(node);
         let frame =
             Element::rect(area, 8.0).set("fill", "none").dashed(!is_up || self.is_cut_off(node));
-        sheet.add(Shape::Element(frame.stroke(&own, if is_asked { 2.6 } else { 0.9 })));
+        sheet.add(Shape::Element(
+            frame
+                .stroke(if is_asked { "accent" } else { "edge" }, if is_asked { 2.6 } else { 0.9 }),
+        ));
         sheet.node_within(self.columns[0][0] - 4.0, Point::new(14.5, y), 10.0, node, is_up);
         if is_asked && self.width >= WIDE {
             sheet.left(29.0, y, text!("asked"), Ink::Accent);
