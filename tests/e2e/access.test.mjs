@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import axe from "axe-core";
-import { choice, fix, win } from "./game.mjs";
+import { choice, choose, fix, win } from "./game.mjs";
 import { STATES } from "./shots.mjs";
 import { browser } from "./suite.mjs";
 import { NARROW, newPage, open, test } from "./support.mjs";
@@ -116,7 +116,7 @@ for (const [sized, viewport] of [[test.full, NARROW], [test.long, { width: 1280,
     await check("#challenge-reward");
     for (const name of ["two-leaders", "twenty-questions", "nine-replicas"]) {
       await page.click("#all-challenges");
-      await page.click(`#play-${name}`);
+      await choose(page, name);
       await check("#challenge-task");
     }
     await page.click("#all-challenges");

@@ -376,7 +376,7 @@ async function runLessonCommand(page) {
 
 async function nameReplica(page) {
   await clickSoon(page, '.ring [data-node="2"]');
-  return appears(page, ".walk-owner");
+  return appears(page, ".walk-key");
 }
 
 async function showSolution(page) {

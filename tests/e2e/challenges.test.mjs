@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { CHALLENGES, choice, deliverAll, file, fix, press, stars, status, win } from "./game.mjs";
+import { CHALLENGES, choice, choose, deliverAll, file, fix, press, stars, status, win } from "./game.mjs";
 import { openLoaded } from "./page.mjs";
 import { browser } from "./suite.mjs";
 import { NARROW, newPage, open, sharedPage, test } from "./support.mjs";
@@ -29,7 +29,7 @@ for (const [at, name] of GAMES.entries()) {
 test("on a phone, a challenge from far down the map opens at its story, and each menu is on the screen", async () => {
   const page = await newPage(browser, { viewport: NARROW, hasTouch: true });
   await open(page, "?speed=16#panel=challenges");
-  await page.tap("#play-time-bomb");
+  await choose(page, "time-bomb", (it) => it.tap());
   await choice(page, "next").tap();
   await status(page, "Turn 2: your move");
   assert.equal(await page.locator("#panel-challenges").evaluate((panel) => panel.scrollTop), 0);
@@ -45,8 +45,9 @@ test("on a phone, a challenge from far down the map opens at its story, and each
 test.main("the map leads to the first game, whose fix is shown before and after, with the next challenge in view", async () => {
   const page = await newPage(browser, { viewport: LAPTOP });
   await open(page, "?speed=16#panel=challenges");
-  for (const name of CHALLENGES) assert.ok(await page.locator(`#play-${name}`).evaluate(isSeen), name);
-  await page.getByText("Start here").click();
+  for (const name of CHALLENGES) assert.ok(await page.locator(`details:has(#play-${name}) > summary`).evaluate(isSeen), name);
+  await page.click("#play-next");
+  assert.equal(await page.textContent("#challenge-goal"), "Make a read return the old value.");
   await win(page, "yesterdays-news");
   assert.equal(await page.locator('[role="tab"]:visible, .playback').count(), 0);
   await fix(page, "yesterdays-news");
@@ -101,7 +102,7 @@ test("a node has its moves in a menu on the ring, and Back returns to the player
   const page = await newPage(browser);
   await openLoaded(page, "?nodes=7");
   await page.click("#open-challenges");
-  await page.click("#play-two-is-enough");
+  await choose(page, "two-is-enough");
   await status(page, "Turn 1");
   const canvas = await page.locator(".ring-messages").elementHandle();
   await page.locator('.ring [aria-label^="Node C"]').click();

@@ -77,7 +77,7 @@ test.main("the logo leads to the door, which leaves the reader's work alone, als
 });
 
 test.full("the playground's first write is not left paused by a challenge or a lesson", async () => {
-  for (const [way, task] of [["#door-play", "#play-yesterdays-news"], ["#door-learn", "#lesson-01-ring"]]) {
+  for (const [way, task] of [["#door-play", "#play-next"], ["#door-learn", "#lesson-01-ring"]]) {
     const page = await newPage(browser, { isNew: true });
     await open(page);
     await page.click(way);

@@ -12,6 +12,12 @@ export const stars = (page, count) => page.locator(`.head .stars[aria-label^="${
 export const click = (target) => target.click();
 export const press = (target) => target.press("Enter");
 
+/** Opens a challenge from the map, whose chapters are folded. */
+export async function choose(page, name, use = click) {
+  await use(page.locator(`details:has(#play-${name}) > summary`));
+  await use(page.locator(`#play-${name}`));
+}
+
 /** Delivers the messages until the game is over. */
 export async function deliverAll(page, use = click) {
   const rest = page.locator("#status b", { hasText: /your move|Broken|Goal not/ });

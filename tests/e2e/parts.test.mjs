@@ -137,7 +137,7 @@ test("a challenge is usable without the code of scripts, lessons and panels", as
   await hold(page, /_(scripts|lessons|run|figure|views|shared)\.wasm/);
   await open(page, "?challenge=find-the-replicas");
   await page.click('.ring [data-node="2"]');
-  await page.waitForSelector(".walk-owner");
+  await page.waitForSelector(".walk-key");
   assert.deepEqual(page.complaints, []);
 });
 

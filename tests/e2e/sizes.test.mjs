@@ -19,7 +19,7 @@ const SIZES = [
 ];
 /** That in a game, and beside a wide panel. */
 const SMALLEST = 160;
-const WIDE_TABS = ["code", "compare", "find"];
+const WIDE_TABS = ["code", "compare"];
 
 // In the page: returns the texts and controls that a reader cannot scroll into view, and the panels that are squeezed.
 function outOfReach() {

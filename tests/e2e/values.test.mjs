@@ -22,7 +22,7 @@ const litItems = async (page) => (await texts(page, ".ring .item.is-lit")).map((
 /** Returns the point of the page on the ring's band, at an angle in turns. */
 async function onRing(page, turn) {
   const { x, y, width } = await page.locator(".ring .band").boundingBox();
-  const [angle, far] = [2 * Math.PI * turn, width / 2 - 7];
+  const [angle, far] = [2 * Math.PI * turn, width / 2 - 3];
   return [x + width / 2 + far * Math.sin(angle), y + width / 2 - far * Math.cos(angle)];
 }
 

@@ -72,7 +72,7 @@ fn requests(session: &PageSession) -> Vec<Flight> {
 /// Returns a message's label around the origin, and its way in the two pictures of tests/e2e/opening.test.mjs.
 fn line(session: &PageSession, flight: Flight) -> String {
     let traffic = Traffic { cargo: cargo(session), is_moving: true, ..Traffic::default() };
-    let mut sprites = [[940, 700], [380, 380]].map(|room| {
+    let mut sprites = [[1060, 717], [380, 420]].map(|room| {
         let layout = Layout::of(&Scene::of(session), room, &[]);
         let motions = &mut [Motion::straight(flight)].into_iter();
         traffic.sprites(motions, &Look::of(session, &layout), &layout).remove(0)

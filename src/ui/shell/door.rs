@@ -187,7 +187,7 @@ fn ways() -> [Way; 3] {
         Way {
             main: link("door-learn", "#panel=course", text!("Learn: a course, step by step")),
             parts: vec![
-                link("door-read", platform::essay(), text!("Essay")),
+                link("door-read", platform::essay(), text!("Read the essay")),
                 link("door-practice", "#panel=practice", text!("Practice")),
             ],
         },

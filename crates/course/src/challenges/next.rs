@@ -17,11 +17,11 @@ pub fn next_challenge(all: &[Listed], record_of: impl Fn(&str) -> Record) -> Opt
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lessons::index::read;
 
     #[test]
     fn a_new_player_gets_the_first_game_and_a_missing_star_comes_last() {
-        let all = read("a.md\tA\t.\teasy\nyesterdays-news.md\tY\t.\teasy\nb.md\tB\t.\thard\n");
+        let all = ["a.md\tA\t.\teasy", "yesterdays-news.md\tY\t.\teasy", "b.md\tB\t.\thard"];
+        let all = all.map(|line| Listed::of(line, "").unwrap());
         let next = |stars: [usize; 3]| {
             let count = |name: &str| stars[all.iter().position(|it| it.name() == name).unwrap()];
             next_challenge(&all, |name| Record::of(|star| star < count(name))).map(|it| &*it.title)

@@ -175,7 +175,13 @@ fn ticks(
         tick(TickKind::Mark(mark.kind), mark.event, mark.at, mark.words.clone(), subject)
     });
     let lines = branch.lines().rev().take(MAX_MARKS).map(|step| {
-        tick(TickKind::Line, step.after, step.at, words(&step.command), Subject::of(&step.command))
+        tick(
+            TickKind::Line,
+            step.after,
+            step.at,
+            words(&step.command),
+            Subject::of(&step, branch.run()),
+        )
     });
     let mut ticks: Vec<Tick> = lines.chain(marks).collect();
     ticks.sort_by_key(|it| it.event);

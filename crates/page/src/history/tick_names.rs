@@ -1,5 +1,8 @@
 //! The names above the marks of the time axis, such as "B crashes".
 
+use std::collections::BTreeSet;
+use std::mem::discriminant;
+
 use super::bar::Tick;
 use crate::drawing::labels::shortened;
 use crate::drawing::picture::{Ink, width_of};
@@ -7,7 +10,7 @@ use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::{Action, Write};
-use ringscope_engine::sim::Command;
+use ringscope_engine::sim::{Command, RunLog, RunStep};
 
 /// Number of different things at one time that are named: the last ones.
 const MOST_AT_ONCE: usize = 2;
@@ -17,17 +20,18 @@ const BETWEEN: f64 = 10.0;
 /// What a mark stands for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Subject {
-    Crash(NodeId),
-    Restart(NodeId),
+    Crash(Vec<NodeId>),
+    Restart(Vec<NodeId>),
     Other(String),
 }
 
 impl Subject {
-    /// None for a command that only sets the cluster up.
-    pub(super) fn of(command: &Command) -> Option<Self> {
+    /// `line`: the first command of a line in a run. None if it only sets the cluster up.
+    pub(super) fn of(line: &RunStep, run: &RunLog) -> Option<Self> {
+        let command = &line.command;
         let words = match *command {
-            Command::Crash(node) => return Some(Self::Crash(node)),
-            Command::Restart(node) => return Some(Self::Restart(node)),
+            Command::Crash(_) => return Some(Self::Crash(nodes_of(line, run))),
+            Command::Restart(_) => return Some(Self::Restart(nodes_of(line, run))),
             Command::Pause(node) => text!("{node} pauses", node),
             Command::Resume(node) => text!("{node} resumes", node),
             Command::Slow { node, .. } => text!("speed of {node}", node),
@@ -60,12 +64,25 @@ impl Subject {
         ) || self == other
     }
 
-    fn node(&self) -> Option<NodeId> {
+    fn nodes(&self) -> &[NodeId] {
         match self {
-            Self::Crash(node) | Self::Restart(node) => Some(*node),
-            Self::Other(_) => None,
+            Self::Crash(nodes) | Self::Restart(nodes) => nodes,
+            Self::Other(_) => &[],
         }
     }
+}
+
+/// A line that crashes or restarts several nodes has a command for each of them.
+fn nodes_of(line: &RunStep, run: &RunLog) -> Vec<NodeId> {
+    let first = run.logged().partition_point(|it| it.after < line.after);
+    let is_alike = |it: &RunStep| discriminant(&it.command) == discriminant(&line.command);
+    let steps = run.since(first).skip_while(|it| it != line);
+    let nodes =
+        steps.take_while(|it| it.at == line.at && is_alike(it)).filter_map(|it| match it.command {
+            Command::Crash(node) | Command::Restart(node) => Some(node),
+            _ => None,
+        });
+    nodes.collect()
 }
 
 fn verb(action: &Action) -> &'static str {
@@ -103,13 +120,13 @@ pub fn names(ticks: &[Tick], width: f64) -> Vec<TickName> {
 
 /// One name for subjects that are alike.
 fn words(alike: &[&Subject]) -> String {
-    let all = Vec::from_iter(alike.iter().filter_map(|it| it.node()));
+    let all = Vec::from_iter(BTreeSet::from_iter(alike.iter().flat_map(|it| it.nodes()).copied()));
     let nodes = if all.len() > 3 { counts::nodes(all.len()) } else { counts::names(&all) };
-    match (alike[0], all.len()) {
+    match (alike[0], &all[..]) {
         (Subject::Other(words), _) => words.clone(),
-        (Subject::Crash(node), 1) => text!("{node} crashes", node),
+        (Subject::Crash(_), [node]) => text!("{node} crashes", node),
         (Subject::Crash(_), _) => text!("{nodes} crash", nodes),
-        (Subject::Restart(node), 1) => text!("{node} restarts", node),
+        (Subject::Restart(_), [node]) => text!("{node} restarts", node),
         (Subject::Restart(_), _) => text!("{nodes} restart", nodes),
     }
 }

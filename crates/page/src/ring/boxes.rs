@@ -25,6 +25,8 @@ pub const DISC: f64 = 14.0;
 /// The space between the outline of a box and its rows, and that between two rows.
 pub const PADDING: f64 = 4.0;
 pub const ROW_GAP: f64 = 2.0;
+/// Number of letters up to which a value is large. A longer one would crowd out the other boxes.
+const LARGE_LETTERS: usize = 12;
 /// The distance between the blocks of a queue.
 pub const BLOCK: f64 = 7.5;
 
@@ -159,7 +161,7 @@ impl NodeBox {
         } else {
             let role =
                 width_of(&self.role, Ink::Plain) + if self.role.is_empty() { 0.0 } else { PADDING };
-            let beside = head.map_or(role, |it| it.width(form));
+            let beside = head.map_or(role, |it| it.room(form));
             let below = if rows.is_empty() { 0.0 } else { ROW_GAP + height + 1.0 };
             [after_badge(beside).max(width), letter + below]
         };
@@ -204,6 +206,11 @@ impl Row {
     /// The size of its text. A tag has the usual size.
     pub fn font(&self, form: Form) -> f64 {
         match form {
+            Form::Full | Form::Short
+                if self.is_alone && self.text(form).chars().count() > LARGE_LETTERS =>
+            {
+                13.0
+            }
             Form::Full if self.is_alone => 17.0,
             Form::Short if self.is_alone => 15.0,
             Form::Full if matches!(self.kind, Kind::Client | Kind::Work) => 13.0,
@@ -234,7 +241,17 @@ impl Row {
         }
     }
 
-    /// With its margins.
+    /// The width that its box keeps for it, with its margins.
+    fn room(&self, form: Form) -> f64 {
+        if !matches!(self.kind, Kind::Work | Kind::Queue(_)) {
+            return self.width(form);
+        }
+        let alike = queues::widest_rows()
+            .into_iter()
+            .filter(|it| (it.kind == Kind::Work) == (self.kind == Kind::Work));
+        alike.map(|it| it.width(form)).fold(self.width(form), f64::max)
+    }
+
     fn width(&self, form: Form) -> f64 {
         let margins = match form {
             Form::Full if self.is_alone => 12.0,
@@ -257,7 +274,7 @@ impl Row {
 /// The size of rows, one above the other.
 fn size_of(rows: &[Row], form: Form) -> [f64; 2] {
     rows.iter().fold([0.0, -ROW_GAP], |[width, height]: [f64; 2], row| {
-        [width.max(row.width(form)), height + ROW_GAP + row.height(form)]
+        [width.max(row.room(form)), height + ROW_GAP + row.height(form)]
     })
 }
 
@@ -336,15 +353,18 @@ pub(super) fn nodes(scene: &Scene) -> Vec<NodeBox> {
         let queue = scene.queues.as_ref().zip(status.queue);
         let zone = scene.names_zones.then(|| zone_texts(status));
         if let Some((queues, queue)) = queue {
-            let [work, mut waiting] = queues.rows(node, queue, status.up);
-            waiting.texts = zone.clone().unwrap_or_default();
-            let second = if status.up { Some(waiting) } else { zone.map(zone_row) };
-            if !status.up {
-                // Its first row says so, also in a small box.
+            let first = if status.up {
+                Vec::from(queues.rows(node, queue, zone))
+            } else {
+                // A small box has no role, so a row says this.
                 role.clear();
                 rows.retain(|it| it.kind != Kind::Suspected);
-            }
-            rows.splice(..0, [work].into_iter().chain(second));
+                [Row::new(Kind::Work, Tone::Plain, text!("down"))]
+                    .into_iter()
+                    .chain(zone.map(zone_row))
+                    .collect()
+            };
+            rows.splice(..0, first);
         } else {
             let tag = (has_zones && !scene.names_zones).then_some(status.zone.0);
             rows.extend(scene.shows_load().then(|| rows::load(load, tag)));

@@ -34,17 +34,25 @@ impl Queues {
         })
     }
 
-    /// The two rows of a node's box: one figure for its work, and its queue.
-    pub(super) fn rows(&self, node: NodeId, queue: QueueStatus, is_up: bool) -> [Row; 2] {
+    /// The two rows of a node's box: how busy it is, and its queue. `zone`: the texts before the queue.
+    pub(super) fn rows(
+        &self,
+        node: NodeId,
+        queue: QueueStatus,
+        zone: Option<[String; 2]>,
+    ) -> [Row; 2] {
         let (busy, count) = (queue.busy_percent, counts::short(queue.waiting as usize));
-        let (tone, texts) = match queue.is_overloaded {
-            _ if !is_up => (Tone::Plain, [(); 2].map(|()| text!("down").to_owned())),
-            true => (Tone::Bad, [length_words(queue), count]),
-            false => (Tone::Plain, [text!("{busy}% busy", busy), text!("{busy}%", busy)]),
+        let (tone, texts, before) = match queue.is_overloaded {
+            // The blocks are only a sample, so the length stands where there is room for it.
+            true => {
+                (Tone::Bad, [text!("overloaded").into(), count.clone()], [count, String::new()])
+            }
+            false => (Tone::Plain, busy_words(busy), Default::default()),
         };
+        let blocks = Row::new(Kind::Queue(self.blocks[node.index()]), tone, "");
         [
             Row { texts, ..Row::new(Kind::Work, tone, "") },
-            Row::new(Kind::Queue(self.blocks[node.index()]), tone, ""),
+            Row { texts: zone.unwrap_or(before), ..blocks },
         ]
     }
 
@@ -61,6 +69,21 @@ impl Queues {
             .map(|(it, words)| Row::new(Kind::Key(it), Tone::Plain, words))
             .collect()
     }
+}
+
+fn busy_words(busy: u8) -> [String; 2] {
+    [text!("{busy}% busy", busy), text!("{busy}%", busy)]
+}
+
+/// The widest rows that a node can have under traffic. Its box has room for them, and so keeps its place.
+pub(super) fn widest_rows() -> [Row; 3] {
+    let row = |kind, texts| Row { texts, ..Row::new(kind, Tone::Plain, "") };
+    let length = || counts::short(888_000);
+    [
+        row(Kind::Work, busy_words(100)),
+        row(Kind::Work, [text!("overloaded").into(), length()]),
+        row(Kind::Queue(Blocks::default()), [length(), String::new()]),
+    ]
 }
 
 pub(crate) fn length_words(queue: QueueStatus) -> String {

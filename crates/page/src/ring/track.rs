@@ -68,7 +68,7 @@ impl Track {
     }
 
     /// Places boxes that are given clockwise. Neighbours first push each other apart, which keeps their
-    /// order. Then the largest ones choose first. If a box has passed a neighbour of its size, they swap.
+    /// order. Then the largest ones choose first. If a box has passed a neighbour, they swap.
     pub fn place_all(self, mut wishes: Vec<Wish>, form: Form) -> Option<Vec<Rect>> {
         let (count, mut taken) = (wishes.len(), Placer::default());
         let mut rects: Vec<Rect> = wishes.iter().map(|wish| self.at(*wish, 0.0)).collect();
@@ -95,9 +95,29 @@ impl Track {
                 && (first - second + 1.0).fract() < NEIGHBOURS;
             if has_passed && rects[one].size == rects[next].size {
                 rects.swap(one, next);
+            } else if has_passed && let Some(swapped) = self.swapped([one, next], &rects, form) {
+                [rects[one], rects[next]] = swapped;
             }
         }
         Some(rects)
+    }
+
+    /// Returns places for two boxes of different sizes, each near that of the other. None unless that changes their order.
+    fn swapped(
+        self,
+        pair @ [one, next]: [usize; 2],
+        rects: &[Rect],
+        form: Form,
+    ) -> Option<[Rect; 2]> {
+        let mut taken = Placer::default();
+        (0..rects.len()).filter(|at| !pair.contains(at)).for_each(|at| taken.add(rects[at]));
+        let mut place = |own: usize, other: usize| {
+            let rect = self.free((turn_of(rects[other].centre), rects[own].size), form, &taken)?;
+            taken.add(rect);
+            Some(rect)
+        };
+        let [first, second] = [place(one, next)?, place(next, one)?];
+        is_ahead(turn_of(second.centre), turn_of(first.centre)).then_some([first, second])
     }
 }
 

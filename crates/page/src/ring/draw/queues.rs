@@ -18,6 +18,7 @@ pub(super) fn row(row: &Row, blocks: &Blocks, form: Form, [from, to]: Area) -> E
     let [_, words, width] = row.widths(form);
     let left = from.x.midpoint(to.x) - (words + width) / 2.0;
     let mut all = Element::group("queue");
+    let colour = if row.tone == Tone::Bad { "bad" } else { "text" };
     if words > 0.0 {
         all.children.push(svg::text(
             Point::new(left, y),
@@ -27,7 +28,6 @@ pub(super) fn row(row: &Row, blocks: &Blocks, form: Form, [from, to]: Area) -> E
             false,
         ));
     }
-    let colour = if row.tone == Tone::Bad { "bad" } else { "text" };
     all.children.extend((0..).zip(shown).map(|(place, waiting)| {
         block(*waiting, Point::new(left + words + BLOCK * (f64::from(place) + 0.5), y), colour)
     }));

@@ -18,7 +18,7 @@ use ringscope_engine::ring::Verdict;
 /// The room in the playground, with the least diameter of its ring: in windows of 1280 × 720, 900 × 640,
 /// 700 × 800 and 390 × 844.
 const IN_PLAYGROUND: [([u32; 2], f64); 4] =
-    [([880, 460], 360.0), ([500, 420], 280.0), ([340, 580], 280.0), (PHONE, 190.0)];
+    [([904, 512], 400.0), ([500, 420], 280.0), ([340, 580], 280.0), (PHONE, 190.0)];
 
 #[test]
 fn nothing_is_covered_during_a_write_in_clusters_of_any_size() {
@@ -58,7 +58,17 @@ fn the_labels_of_moving_messages_do_not_cover_each_other() {
 
 #[test]
 fn a_node_with_one_token_stands_at_it_and_has_its_number_there() {
-    let scene = Scene::of(&played("cluster nodes=4 vnodes=1 placement=equal\nput T k '{}'"));
+    let of = |more| {
+        Scene::of(&played(&format!(
+            "cluster nodes=4 vnodes=1 placement=equal {more}\nput T k '{{}}'"
+        )))
+    };
+    assert_eq!(
+        Layout::of(&of(""), LAPTOP, &[]).ranks,
+        [],
+        "only a numbered ring is about placement"
+    );
+    let scene = of("positions=100");
     let layout = Layout::of(&scene, LAPTOP, &[]);
     for vnode in scene.lists.ring().vnodes() {
         let (node, token) =
@@ -82,7 +92,8 @@ fn the_playground_has_its_least_size_and_replicas_stand_at_the_tokens_that_chose
                 let (layout, case) = (Layout::of(&scene, size, &[]), (vnodes, number, size));
                 assert_eq!(covered(&session, &scene, &layout), [""; 0], "{case:?}");
                 assert_eq!(strayed(&scene, &layout), [], "{case:?}");
-                assert!(2.0 * layout.band.0 > least - 0.1, "{case:?}: {:?}", layout.band);
+                let diameter = 2.0 * layout.band.0 * layout.scale_in(size.map(f64::from));
+                assert!(diameter > least - 0.1, "{case:?}: {diameter}");
                 let walk = &scene.focus.as_ref().unwrap().walk;
                 for step in walk.iter().filter(|it| matches!(it.verdict, Verdict::Owner { .. })) {
                     let (node, token) =

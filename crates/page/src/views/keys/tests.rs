@@ -72,8 +72,8 @@ fn without_the_answer_neither_a_letter_nor_a_colour_tells_the_node_of_a_key() {
     let picture = drawn(&session(EXERCISE, &["add D at=55"]), false);
     assert_eq!([&picture.title, &picture.sentence], ["Which keys move?", "D joins at 55."]);
     let file = svg::stacked(&[picture], 680.0, &|name| name.to_owned());
-    // The tick, the stem, the outline and the disc of each of four tokens.
-    assert_eq!(file.matches("\"node-").count(), 16);
+    // The circle, the stem and the disc of each of four tokens.
+    assert_eq!(file.matches("\"node-").count(), 12);
     assert!(!file.contains("accent-soft"));
 }
 

@@ -5,7 +5,9 @@ use super::{Ink, Kind, assert_shows, drawn, inks, staged, take, watch};
 #[test]
 fn a_write_shows_its_messages_its_votes_and_its_quorum() {
     let picture = drawn(Kind::Request, &staged("put Airports DEN '{}'\nrun 5ms"));
-    ["client", "coord.", "write", "ack", "✓ "].iter().for_each(|it| assert_shows(&picture, it));
+    ["client", "coordinator", "write", "ack", "✓ "]
+        .iter()
+        .for_each(|it| assert_shows(&picture, it));
     assert_eq!(inks(&picture, "quorum"), [Ink::Good]);
     let votes = ["A", "B", "C", "D", "E"].map(|it| inks(&picture, it)).concat();
     assert_eq!((votes.len(), votes.iter().filter(|it| **it == Ink::Accent).count()), (3, 2));
