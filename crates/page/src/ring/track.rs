@@ -45,7 +45,7 @@ impl Track {
     /// The free place that is nearest to a wish. A full box would rather shrink than move far.
     pub fn free(self, (turn, size): Wish, form: Form, taken: &Placer) -> Option<Rect> {
         let (steps, asides): (u8, &[f64]) = match form {
-            Form::Full => (32, &[0.0]),
+            Form::Full => (32, &[0.0, 30.0]),
             Form::Short => (44, &[0.0, 36.0]),
             Form::Least => (120, &[0.0, 36.0, 72.0]),
         };

@@ -23,7 +23,7 @@ use ringscope_engine::ring::{ChangeStage, PreferenceLists, Ring, Token, Verdict}
 /// band shows the owners at as many positions.
 const DRAWN_VNODES: usize = 1_500;
 /// The least length of the band for each token that is drawn as a circle. More tokens are gaps in the band.
-const ROOM_OF_CIRCLE: f64 = 26.0;
+const ROOM_OF_CIRCLE: f64 = 38.0;
 /// How far the pointer may be from the middle of the band.
 const REACH: f64 = 7.0;
 /// The lines of each texture, in a tile of 12 units.
