@@ -57,7 +57,7 @@ CROSS = line((150, 570), (610, 110)) + line((150, 110), (610, 570))
 AT_MOST = line((580, 620), (180, 440), (580, 260)) + line((180, 80), (580, 80))
 TRIANGLE: list[Outline] = [[(220, 540), (580, 340), (220, 140)]]
 STAR = around(CENTRE, [380, 170], 10)
-ICONS = {
+ICONS: dict[str, list[Outline]] = {
     "→": ARROW,
     "←": mirrored(ARROW),
     "✓": line((100, 330), (290, 110), (660, 600)),

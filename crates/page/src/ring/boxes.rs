@@ -4,14 +4,14 @@ use super::counts::Load;
 use super::marks::Mark;
 use super::numbers::only_token;
 use super::queues;
+use super::row_sizes::size_of;
 use super::rows::{self, Kind, Row, card};
 use super::scene::Scene;
 use super::zones;
 use crate::cluster::faults::suspicion_words;
 use crate::drawing::clients::{Clients, is_load};
 use crate::drawing::geometry::{CENTRE, Point, Rect};
-use crate::drawing::labels::{Weight, text_width};
-use crate::drawing::picture::{FONT, Ink, width_of};
+use crate::drawing::picture::{Ink, width_of};
 use crate::story::{Story, Tone};
 use crate::text;
 use crate::text::counts;
@@ -25,10 +25,6 @@ pub const DISC: f64 = 14.0;
 /// The space between the outline of a box and its rows, and that between two rows.
 pub const PADDING: f64 = 4.0;
 pub const ROW_GAP: f64 = 2.0;
-/// Number of letters up to which a value is large. A longer one would crowd out the other boxes.
-const LARGE_LETTERS: usize = 12;
-/// The distance between the blocks of a queue.
-pub const BLOCK: f64 = 7.5;
 
 /// How much a box or a label says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -180,102 +176,6 @@ impl Label {
     pub(super) fn of(rows: Vec<Row>) -> Self {
         Self { rect: Rect { centre: CENTRE, size: size_of(&rows, Form::Full) }, rows }
     }
-}
-
-impl Row {
-    pub fn text(&self, form: Form) -> &str {
-        &self.texts[usize::from(form != Form::Full)]
-    }
-
-    /// Without the name of its attribute, a value needs a sign before it: `v1 3` would read as `v13`.
-    pub fn tag(&self, form: Form) -> String {
-        let is_bare = self.kind == Kind::Version
-            && !self.tag.is_empty()
-            && self.text(form).starts_with(|first: char| !first.is_alphabetic());
-        [&*self.tag, if is_bare { ":" } else { "" }].concat()
-    }
-
-    pub fn weight(&self) -> Weight {
-        match self.kind {
-            Kind::Load | Kind::Suspected | Kind::Key(_) | Kind::Queue(_) => Weight::Regular,
-            kind if kind.icon().is_some() => Weight::Regular,
-            _ => Weight::Bold,
-        }
-    }
-
-    /// The size of its text. A tag has the usual size.
-    pub fn font(&self, form: Form) -> f64 {
-        match form {
-            Form::Full | Form::Short
-                if self.is_alone && self.text(form).chars().count() > LARGE_LETTERS =>
-            {
-                13.0
-            }
-            Form::Full if self.is_alone => 17.0,
-            Form::Short if self.is_alone => 15.0,
-            Form::Full if matches!(self.kind, Kind::Client | Kind::Work) => 13.0,
-            _ => FONT,
-        }
-    }
-
-    /// Values that share a box differ by the colours of their frames.
-    pub fn has_frame(&self) -> bool {
-        self.kind.is_value() && !self.is_alone
-    }
-
-    /// The widths of its icon, its tag and its text, each with the space after it.
-    pub fn widths(&self, form: Form) -> [f64; 3] {
-        let text = text_width(self.text(form), self.font(form), self.weight());
-        let spaced = |width: f64| if width > 0.0 { width + PADDING } else { 0.0 };
-        match self.kind {
-            // A box keeps its size, however long its queue is.
-            Kind::Queue(_) => [0.0, spaced(text), BLOCK * f64::from(form.blocks())],
-            kind => {
-                let has_icon = kind.icon().is_some() || matches!(kind, Kind::Key(_));
-                [
-                    if has_icon { 14.0 } else { 0.0 },
-                    spaced(width_of(&self.tag(form), Ink::Plain)),
-                    text,
-                ]
-            }
-        }
-    }
-
-    /// The width that its box keeps for it, with its margins.
-    fn room(&self, form: Form) -> f64 {
-        if !matches!(self.kind, Kind::Work | Kind::Queue(_)) {
-            return self.width(form);
-        }
-        let alike = queues::widest_rows()
-            .into_iter()
-            .filter(|it| (it.kind == Kind::Work) == (self.kind == Kind::Work));
-        alike.map(|it| it.width(form)).fold(self.width(form), f64::max)
-    }
-
-    fn width(&self, form: Form) -> f64 {
-        let margins = match form {
-            Form::Full if self.is_alone => 12.0,
-            _ if self.kind.is_value() => 6.0,
-            Form::Least => 2.0,
-            _ => 4.0,
-        };
-        self.widths(form).iter().sum::<f64>() + margins
-    }
-
-    pub fn height(&self, form: Form) -> f64 {
-        match self.kind {
-            Kind::Figure => 28.0,
-            _ if self.has_frame() || self.bar.is_some() => 19.0,
-            _ => self.font(form) + 2.0,
-        }
-    }
-}
-
-/// The size of rows, one above the other.
-fn size_of(rows: &[Row], form: Form) -> [f64; 2] {
-    rows.iter().fold([0.0, -ROW_GAP], |[width, height]: [f64; 2], row| {
-        [width.max(row.room(form)), height + ROW_GAP + row.height(form)]
-    })
 }
 
 /// The name of each client, above what it last wrote and read. `has_figure`: below a person's outline.

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | [`scene`] | everything that is drawn until the next event |
 //! | [`headline`], `commanded` | the status above the ring |
-//! | [`boxes`], [`rows`], [`marks`], [`counts`] | what nodes and clients show |
+//! | [`boxes`], [`rows`], `row_sizes`, [`marks`], [`counts`] | what nodes and clients show |
 //! | [`items`] | the dots at the rim |
 //! | [`layout`], `stands`, [`names`] | the places of all these, on the ring or on the stage |
 //! | [`numbers`] | the scale and the tokens of a numbered ring |
@@ -30,6 +30,7 @@ pub mod names;
 pub mod numbers;
 pub mod queues;
 pub mod reason;
+mod row_sizes;
 pub mod rows;
 pub mod scene;
 pub mod shapes;

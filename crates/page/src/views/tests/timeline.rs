@@ -10,7 +10,7 @@ fn a_write_shows_its_messages_its_votes_and_its_quorum() {
         .for_each(|it| assert_shows(&picture, it));
     assert_eq!(inks(&picture, "quorum"), [Ink::Good]);
     let votes = ["A", "B", "C", "D", "E"].map(|it| inks(&picture, it)).concat();
-    assert_eq!((votes.len(), votes.iter().filter(|it| **it == Ink::Accent).count()), (3, 2));
+    assert_eq!((votes.len(), votes.iter().filter(|it| **it == Ink::Strong).count()), (3, 2));
 }
 
 #[test]
