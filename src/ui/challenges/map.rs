@@ -26,6 +26,9 @@ const CODE: &str =
 
 pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
     let next = next_challenge(&state.listed, |name| state.record(name));
+    let chapters = Vec::from_iter(state.listed.chunk_by(|one, next| one.topic == next.topic));
+    // Two fixed columns, so that unfolding a chapter moves only those below it.
+    let column = |own: &[&[Listed]]| html! { <div>{ for own.iter().map(|it| chapter(it, state, driver)) }</div> };
     let lessons = driver.on_click(|driver| {
         driver.open(Destination::Tab(COURSE));
         platform::focus_when_drawn("open-challenges");
@@ -46,9 +49,7 @@ pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
             <p class="hint">
                 { text!("Break the database, then fix it. Win a star for the goal, one for the fewest moves, and one for a fix or a second task.") }
             </p>
-            <div class="challenge-chapters">
-                { for state.listed.chunk_by(|one, next| one.topic == next.topic).map(|it| chapter(it, state, driver)) }
-            </div>
+            <div class="challenge-chapters">{ for chapters.chunks(chapters.len().div_ceil(2).max(1)).map(column) }</div>
             <div class="buttons">
                 <a class="link" href={platform::essay()}>{ text!("Read the essay") }</a>
                 <button type="button" class="link" id="to-lessons" onclick={lessons}>{ text!("Course") }</button>

@@ -27,7 +27,7 @@ pub fn style(node: NodeId) -> String {
 const LIGHT: &str = "surface:#fff surface-2:#f1f0ec text:#171c2e muted:#5d6378 line:#e4e2da border:#c6c8d4 \
     edge:#83889c accent:#2447d6 accent-soft:#edeffb on-fill:#fff good:#0f7a48 good-soft:#dff3e7 warn:#935400 \
     warn-soft:#fdeecb amber:#bd7a06 bad:#c0261c bad-soft:#fde5e2 node-0:#2869d9 node-1:#8a3ab9 \
-    node-2:#0a7a9b node-3:#c2368a node-4:#28348a node-5:#6c5ed4 node-6:#6b2358 node-7:#527087";
+    node-2:#0a7a9b node-3:#c2368a node-4:#232f9e node-5:#6c5ed4 node-6:#6b2358 node-7:#527087";
 
 /// Returns the value of a variable for a picture on paper, whatever the page's theme is.
 pub fn on_paper(variable: &str) -> String {

@@ -153,7 +153,7 @@ impl Circle<'_> {
         let ring = content.ring;
         if !content.is_coloured {
             let circle = Element::circle(CENTRE, self.radius - BAND / 2.0).set("fill", "none");
-            self.add(circle.stroke("border", BAND));
+            self.add(circle.stroke("edge", BAND).set("stroke-opacity", ".4"));
         }
         let mut band = Element::new("g").set("opacity", ".45");
         for (at, Vnode { node, .. }) in

@@ -47,6 +47,8 @@ impl RowLook {
     fn ink(self, row: &Row) -> Ink {
         match (row.kind, Ink::from(row.tone)) {
             _ if self.is_grey => Ink::Plain,
+            // Green would say that the replica is up to date.
+            (Kind::Votes, Ink::Good) => Ink::Strong,
             (Kind::Client | Kind::Work | Kind::Version, ink) => ink.or_strong(),
             (kind, ink) if kind.icon().is_some() => ink.or_strong(),
             (_, ink) => ink,
