@@ -299,11 +299,12 @@ function contrasts() {
     const [low, high] = [luminance(a), luminance(b)].sort((x, y) => x - y);
     return { pair: `${a} on ${b}`, contrast: (high + 0.05) / (low + 0.05), least };
   };
-  const shapes = ["--good", "--bad", "--warn", "--edge", "--accent", "--muted"];
+  const nodes = Array.from({ length: 8 }, (_, at) => `--node-${at}`);
+  const states = ["--good", "--warn", "--bad", "--accent"];
   return [
-    ...Array.from({ length: 8 }, (_, at) => pair(`--node-${at}`, "--surface", 3)),
-    ...Array.from({ length: 8 }, (_, at) => pair(`--ink-${at}`, `--node-${at}`, 4.5)),
-    ...shapes.map((shape) => pair(shape, "--surface", 3)),
+    ...[...nodes, ...states, "--muted"].flatMap((text) => ["--bg", "--surface", "--on-fill"].map((ground) => pair(text, ground, 4.5))),
+    ...states.flatMap((state) => [state, "--muted"].map((text) => pair(text, `${state}-soft`, 4.5))),
+    ...["--edge", "--amber"].flatMap((shape) => ["--bg", "--surface"].map((ground) => pair(shape, ground, 3))),
   ];
 }
 

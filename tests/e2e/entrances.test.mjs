@@ -96,12 +96,12 @@ test("the lesson stays where the reader has scrolled it", async () => {
   const page = await enter("?lesson=13-hot-keys", { viewport: { ...NARROW, height: 600 } });
   await drawn(page, ".lesson");
   await page.locator(".lesson").evaluate((lesson) => {
-    lesson.scrollTop = 30;
+    lesson.scrollTop = 20;
     return new Promise((scrolled) => (lesson.onscroll = () => scrolled()));
   });
   page.deliver();
   await page.locator("#lesson-step").waitFor();
-  assert.equal(await page.locator(".lesson").evaluate((lesson) => lesson.scrollTop), 30);
+  assert.equal(await page.locator(".lesson").evaluate((lesson) => lesson.scrollTop), 20);
 });
 
 test("for a lesson that cannot be read, the entrance names it and the engine says why", async () => {

@@ -53,7 +53,7 @@ test("each view fits into 280 × 200 without controls, and all share one engine"
   const page = await visit(`${SCRIPT}<div id="app">Host</div>${views.split(" ").map(figure).join("")}`);
   await page.locator(".embedded").nth(15).waitFor();
   for (const it of await page.locator(".embedded").all()) {
-    assert.deepEqual(await it.evaluate((it) => [it.scrollWidth, it.scrollHeight]), [278, 198]);
+    assert.deepEqual(await it.evaluate((it) => [it.scrollWidth, it.scrollHeight]), [280, 200]);
   }
   assert.equal(await page.locator("button:not(.trace-head):visible, input:visible, [role=alert]").count(), 0);
   const fetched = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
@@ -80,11 +80,11 @@ test("a figure plays only in view, and follows the theme of its page", async () 
   while ((await time()) === "0");
   await page.evaluate(() => scrollTo(0, 0));
   await rests();
-  const background = () => page.locator(".embedded").evaluate((it) => getComputedStyle(it).backgroundColor);
+  const colour = () => page.locator(".embedded").evaluate((it) => getComputedStyle(it).color);
   await page.emulateMedia({ colorScheme: "dark" });
-  assert.equal(await background(), "rgb(255, 255, 255)");
+  assert.equal(await colour(), "rgb(23, 28, 46)");
   await page.evaluate(() => (document.body.style.color = "oklch(95% 0 0)"));
-  assert.equal(await background(), "rgb(24, 27, 34)");
+  assert.equal(await colour(), "rgb(236, 238, 243)");
 });
 
 test("on another site, a figure is a frame unless the engine's host allows more", async () => {
@@ -119,7 +119,7 @@ test.main("the dialog after Save as SVG has the figure's style, and keeps its te
   const { page, frame } = await exerciseOnPhone(context, 'controls="save" theme="dark"');
   await frame.getByRole("button", { name: "Save as SVG" }).click();
   const dialog = frame.getByRole("dialog", { name: /was saved/ });
-  const look = (it) => ["backgroundColor", "color", "fontFamily", "borderRadius"].map((name) => getComputedStyle(it)[name]);
+  const look = (it) => ["--surface", "color", "font-family", "border-radius"].map((name) => getComputedStyle(it).getPropertyValue(name));
   assert.deepEqual(await dialog.evaluate(look), await frame.locator(".embedded").evaluate(look));
   await dialog.getByRole("button", { name: "Copy" }).click();
   await dialog.getByRole("button", { name: /^(Copied|Selected)/ }).waitFor();

@@ -169,7 +169,7 @@ test("everything works with the strictest Content-Security-Policy in the documen
   await getsSample(page);
   // Nodes have their colours, and the picture can be saved, so the styles have been loaded.
   const colours = await page.evaluate(() => {
-    return new Set([...document.querySelectorAll(".node-rim")].map((box) => getComputedStyle(box).stroke)).size;
+    return new Set([...document.querySelectorAll(".stems path")].map((stem) => getComputedStyle(stem).stroke)).size;
   });
   assert.ok(colours >= 5, `${colours} colours`);
   const download = page.waitForEvent("download");

@@ -54,7 +54,7 @@ test("beside a view no button is cut off, the panel keeps its width, and an erro
     widths.add((await page.locator("#panels").boundingBox()).width);
   }
   assert.equal(widths.size, 1);
-  await page.evaluate(() => (location.hash = "#compare=nonsense"));
+  await page.evaluate(() => (location.hash = "#panel=compare&compare=nonsense"));
   await inView(page, "#compare-problem");
   assert.deepEqual(page.complaints, []);
 });
