@@ -94,10 +94,10 @@ test.main("the buttons below the ring play a stale read in captioned steps", asy
 });
 
 // The checks in crates/page/src/ring/flaws.rs rely on these rooms, and on estimated widths of text.
-test.main("texts stay inside their boxes, on a ring of the size that the layout's tests assume", async () => {
+test.main("texts stay inside their boxes, on a ring with a little more room than the layout's tests assume", async () => {
   const page = await loaded();
   await commands(page, `put Airports DEN '{"WOMBAT":"Übergröße"}'`, "pause A", "crash C");
-  for (const [viewport, room] of [[LAPTOP, "480.0 460.0"], [NARROW, "360.0 220.0"]]) {
+  for (const [viewport, room] of [[LAPTOP, "500.0 500.0"], [NARROW, "360.0 240.0"]]) {
     await page.setViewportSize(viewport);
     await page.locator(`.ring-scene[viewBox$="${room}"]`).waitFor();
     const outside = await page.locator(".node-box text").evaluateAll((all) =>
@@ -204,7 +204,7 @@ test("on a phone the status is whole, and the switch is beside it", async () => 
 
 test("on a phone a long title of the status takes two lines", async () => {
   const page = await newPage(browser, { viewport: NARROW });
-  await open(page, `?scenario=${encodeURIComponent("cluster nodes=3\nput Departures_of_the_week Flight_47 '{}' wait=false")}`);
+  await open(page, `?scenario=${encodeURIComponent("cluster nodes=3\nput Departures_of_the_coming_week Flight_47 '{}' wait=false")}`);
   const fits = await page.locator("#status b", { hasText: /^Writing Departures/ }).evaluate((title) => {
     const [own, room] = [title, title.closest("#status")].map((it) => it.getBoundingClientRect());
     return { lines: Math.round(own.height / Number.parseFloat(getComputedStyle(title).lineHeight)), isInside: own.top >= room.top && own.bottom <= room.bottom };

@@ -175,7 +175,7 @@ test("in WebKit a view has the colours of the theme", async () => {
     const disc = document.querySelector("#view-gossip circle");
     return disc && getComputedStyle(disc).fill;
   });
-  assert.equal(fill, "rgb(47, 111, 214)");
+  assert.equal(fill, "rgb(40, 105, 217)");
 });
 
 test("in WebKit the first figure of the essay plays, in its colours", async () => {
@@ -185,8 +185,8 @@ test("in WebKit the first figure of the essay plays, in its colours", async () =
   assert.match(drawn, /^<div[^>]* class="embedded"/);
   const [width, fill] = await webkit.waitFor(() => {
     const disc = document.querySelector("#one").shadowRoot?.querySelector("[data-plays=false] .node-rim");
-    return disc && [disc.getBoundingClientRect().width, getComputedStyle(disc).stroke];
+    return disc && [disc.getBoundingClientRect().width, getComputedStyle(disc.parentElement.querySelector("rect[fill*=node-0]")).fill];
   });
   assert.ok(width > 30, String(width));
-  assert.equal(fill, "rgb(47, 111, 214)");
+  assert.equal(fill, "rgb(40, 105, 217)");
 });

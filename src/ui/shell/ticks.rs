@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::base::{hundredths, tenths};
+use crate::base::hundredths;
 use crate::travel::MarkKind;
 use crate::ui::driver::use_driver;
 use crate::ui::widgets::hooks::use_size;
@@ -16,15 +16,16 @@ use ringscope_page::history::tick_names::{TickName, names};
 #[component]
 pub fn Ticks(bar: &Rc<HistoryBar>) -> Html {
     let axis = use_node_ref();
-    let [width, _] = use_size(&axis);
+    let width = f64::from(use_size(&axis)[0]);
     let _names = use_driver().view().scene.names.apply();
     let name = |TickName { text, centre }| {
-        html! { <span style={format!("left:{}px", tenths(centre))}>{ text }</span> }
+        // The axis can be a little wider than it was measured.
+        html! { <span style={format!("left:{}%", hundredths(100.0 * centre / width))}>{ text }</span> }
     };
     html! {
         <div ref={axis} class="ticks" aria-hidden="true">
             { for bar.ticks.iter().map(mark) }
-            { for names(&bar.ticks, f64::from(width)).into_iter().map(name) }
+            { for names(&bar.ticks, width).into_iter().map(name) }
         </div>
     }
 }

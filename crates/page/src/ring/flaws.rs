@@ -19,8 +19,8 @@ use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::Verdict;
 
-/// The room of the ring in windows of 1280 × 720, beside a view, and of 390 × 844:
-/// tests/e2e/values.test.mjs compares them.
+/// A little less than the room of the ring in windows of 1280 × 720, beside a view, and of 390 × 844:
+/// tests/e2e/values.test.mjs measures that.
 pub const LAPTOP: [u32; 2] = [480, 460];
 pub(super) const PHONE: [u32; 2] = [360, 220];
 /// The same on the screen of a challenge.

@@ -42,6 +42,16 @@ impl Track {
         }
     }
 
+    /// Whether a place is not too high for the room, and clear of the band.
+    fn has_room(self, rect: Rect) -> bool {
+        match self {
+            Self::Around { room, radius, .. } => {
+                rect.size[1] <= room.size[1] && rect.nearest(CENTRE) > radius - 2.0
+            }
+            Self::Edge(room) => rect.size[1] <= room.size[1],
+        }
+    }
+
     /// The free place that is nearest to a wish. A full box would rather shrink than move far.
     pub fn free(self, (turn, size): Wish, form: Form, taken: &Placer) -> Option<Rect> {
         let (steps, asides): (u8, &[f64]) = match form {
@@ -53,13 +63,7 @@ impl Track {
             for step in 1..2 * steps {
                 let way = f64::from(step / 2) * if step % 2 == 0 { STEP } else { -STEP };
                 let rect = self.at((turn + way, size), *aside);
-                let fits = match self {
-                    Self::Around { room, radius, .. } => {
-                        size[1] <= room.size[1] && rect.nearest(CENTRE) > radius - 2.0
-                    }
-                    Self::Edge(room) => size[1] <= room.size[1],
-                };
-                if fits && taken.is_free(rect.grown(GAP - 0.5)) {
+                if self.has_room(rect) && taken.is_free(rect.grown(GAP - 0.5)) {
                     return Some(rect);
                 }
             }
@@ -77,8 +81,12 @@ impl Track {
             let is_ahead = is_ahead(wishes[next].0, wishes[one].0);
             if one != next && is_ahead && rects[one].grown(GAP).overlaps(rects[next]) {
                 for (at, way) in [(one, -STEP), (next, STEP)] {
-                    wishes[at].0 += way;
-                    rects[at] = self.at(wishes[at], 0.0);
+                    let (turn, size) = wishes[at];
+                    let pushed = self.at((turn + way, size), 0.0);
+                    // At the end of its room a box stays, and its neighbour has to give way.
+                    if self.has_room(pushed) || !self.has_room(rects[at]) {
+                        (wishes[at].0, rects[at]) = (turn + way, pushed);
+                    }
                 }
             }
         }

@@ -18,7 +18,7 @@ use ringscope_engine::ring::Verdict;
 /// The room in the playground, with the least diameter of its ring: in windows of 1280 × 720, 900 × 640,
 /// 700 × 800 and 390 × 844.
 const IN_PLAYGROUND: [([u32; 2], f64); 4] =
-    [([904, 512], 400.0), ([500, 420], 280.0), ([340, 580], 280.0), (PHONE, 190.0)];
+    [([900, 500], 400.0), ([500, 420], 280.0), ([340, 580], 280.0), (PHONE, 190.0)];
 
 #[test]
 fn nothing_is_covered_during_a_write_in_clusters_of_any_size() {
