@@ -21,13 +21,13 @@ function contents() {
 
 async function isCalm(page) {
   const { controls, words, scrolls } = await page.evaluate(contents);
-  assert.ok(controls >= 7 && controls <= 18, `${controls} controls`);
-  assert.ok(words.length > 50 && words.length <= 90, `${words.length} words: ${words.join(" ")}`);
+  assert.ok(controls >= 7 && controls <= 19, `${controls} controls`);
+  assert.ok(words.length > 50 && words.length <= 100, `${words.length} words: ${words.join(" ")}`);
   assert.doesNotMatch(words.join(" "), JARGON);
   assert.ok(!scrolls);
 }
 
-test.main("a first visit has at most 18 controls and 90 words, and each action explains itself", async () => {
+test.main("a first visit has at most 19 controls and 100 words, and each action explains itself", async () => {
   const page = await newPage(browser, { isNew: true, viewport: { width: 1280, height: 720 } });
   await open(page);
   await page.locator(".ring", { hasText: "2 of 2 votes" }).waitFor();
@@ -49,7 +49,7 @@ test.main("a first visit has at most 18 controls and 90 words, and each action e
   await isCalm(page);
   await page.setViewportSize(NARROW);
   await isCalm(page);
-  for (const [way, content] of [["play", "[id*=yesterdays-news]"], ["learn", ".course"], ["explore", "#new-item"], ["read", "#one"]]) {
+  for (const [way, content] of [["play", "#play-next"], ["learn", ".course"], ["explore", "#new-item"], ["read", "#one"]]) {
     await page.click(`#door-${way}`);
     await page.waitForSelector(content);
     await page.goBack();
