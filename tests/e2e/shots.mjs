@@ -413,7 +413,7 @@ async function main([folder, ...named]) {
     await page.click('.steps [data-step="w"]');
     await rests(page);
     const [status, places] = await Promise.all(["#status", "#place-learn"].map((it) => page.locator(it).boundingBox()));
-    const clip = { x: 0, y: status.y - 10, width: Math.floor(places.x) - 2, height: 618 };
+    const clip = { x: 0, y: status.y - 10, width: Math.floor(places.x) - 2, height: 580 };
     await page.screenshot({ path: path.join(folder, "preview.png"), clip, animations: "disabled" });
     await browser.close();
     return 0;

@@ -3,7 +3,7 @@
     python www/font/make.py figtree-latin-wght-normal.woff2
 
 It needs `fonttools[woff]`. The argument is a file of the npm package `@fontsource-variable/figtree`.
-The result has only the weights that the page uses, and icons for the signs that Figtree lacks.
+The result has only the weights and features that the page uses, and icons for the signs that Figtree lacks.
 """
 
 import math
@@ -12,6 +12,7 @@ from itertools import pairwise
 from pathlib import Path
 
 from fontTools.pens.ttGlyphPen import TTGlyphPen
+from fontTools.subset import Options, Subsetter
 from fontTools.ttLib import TTFont
 from fontTools.varLib.instancer import instantiateVariableFont
 
@@ -22,6 +23,8 @@ FOLDER = Path(__file__).parent
 TABLE = FOLDER / "../../crates/page/src/drawing/widths.rs"
 WEIGHTS = (400, 800)
 MEASURED_WEIGHTS = (400, 700)
+# Accents, kerning and digits of one width.
+FEATURES = ["ccmp", "kern", "locl", "mark", "mkmk", "rvrn", "tnum"]
 # Lengths are thousandths of the font size, and capitals are 700 high.
 STROKE = 92
 ICON_WIDTH = 760
@@ -116,7 +119,11 @@ def rust_char(code: int) -> str:
 
 
 def main(source: str) -> None:
-    font = instantiateVariableFont(TTFont(source, recalcTimestamp=False), {"wght": WEIGHTS})
+    font = TTFont(source, recalcTimestamp=False)
+    subsetter = Subsetter(Options(layout_features=FEATURES, name_IDs=["*"], notdef_outline=True))
+    subsetter.populate(unicodes=font.getBestCmap())
+    subsetter.subset(font)
+    font = instantiateVariableFont(font, {"wght": WEIGHTS})
     # This table repeats the changes of widths that the glyphs have, and would lack the icons.
     del font["HVAR"]
     for sign, outlines in ICONS.items():
